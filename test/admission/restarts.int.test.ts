@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
-import type { Refusal } from '@hsmlab/protocol/local'
+import type { Refusal } from '@hsmlab/operator-api'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { type Instance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'

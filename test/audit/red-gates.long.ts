@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { faultNames } from '@hsmlab/protocol/local'
+import { faultNames } from '@hsmlab/operator-api'
 import { homeWith } from '../own-program/incidents.ts'
 import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'

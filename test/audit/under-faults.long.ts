@@ -1,6 +1,6 @@
 /** Runs the cases of request-cases.ts under every fault. Histories, findings and differences must be those of a calm run. */
 import test from 'ava'
-import { faultNames } from '@hsmlab/protocol/local'
+import { faultNames } from '@hsmlab/operator-api'
 import { succeeds } from '../support/cluster.ts'
 import { makeHome, startInstance, up } from '../support/instance.ts'
 import { startOverNats } from '../support/nats.ts'

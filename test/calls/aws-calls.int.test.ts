@@ -9,7 +9,7 @@ import { CreateBucketCommand, GetObjectCommand, PutObjectCommand, S3, S3Client }
 import test from 'ava'
 import { actionsIn } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/instance'
-import { transientErrorsOf } from '@hsmlab/protocol/local'
+import { transientErrorsOf } from '@hsmlab/operator-api'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { PIN, type Instance } from '../support/instance.ts'

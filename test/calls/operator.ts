@@ -1,7 +1,7 @@
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl } from '@hsmlab/adapter-node/local'
-import { type Fault, type LocalError, type ProgramCall, wholeRecording } from '@hsmlab/protocol/local'
+import { type Fault, type LocalError, type ProgramCall, wholeRecording } from '@hsmlab/operator-api'
 import type { Home } from '../support/instance.ts'
 
 export type Operator = Readonly<{

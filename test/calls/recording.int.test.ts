@@ -1,7 +1,7 @@
 import { KMS } from '@aws-sdk/client-kms'
 import { S3 } from '@aws-sdk/client-s3'
 import test from 'ava'
-import { fingerprintOf } from '@hsmlab/protocol/local'
+import { fingerprintOf } from '@hsmlab/operator-api'
 import { USER1 } from '../support/instance.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { addresses, operatorOf } from './operator.ts'

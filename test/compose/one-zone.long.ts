@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { isHealthy } from '../status/oracle.ts'
 import { container, startContainers, ZONES } from '../support/compose/composition.ts'
 import { until } from '../support/until.ts'

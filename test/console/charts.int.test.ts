@@ -1,7 +1,7 @@
 import { CloudHSMV2 } from '@aws-sdk/client-cloudhsm-v2'
 import { CloudWatch } from '@aws-sdk/client-cloudwatch'
 import test from 'ava'
-import type { ChartMethods, ResultOf } from '@hsmlab/protocol/local'
+import type { ChartMethods, ResultOf } from '@hsmlab/operator-api'
 import { type Running, startInstance, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'

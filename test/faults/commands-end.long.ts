@@ -9,7 +9,7 @@ import {
   faultKind,
   faultNames,
   HEAL_MILLIS_MAX,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { casesOf } from '../reset/fault-cases.ts'
 import { OPEN_WORK } from '../reset/open-work.ts'
 import { leaveBehind } from '../reset/rounds.ts'

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import type { HsmStatus } from '@hsmlab/protocol/local'
+import type { HsmStatus } from '@hsmlab/operator-api'
 import { alterRecord } from '../event-log/damage-oracle.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'

@@ -1,5 +1,5 @@
 import test, { type ExecutionContext } from 'ava'
-import type { ActiveFault, HsmStatus } from '@hsmlab/protocol/local'
+import type { ActiveFault, HsmStatus } from '@hsmlab/operator-api'
 import { agreement, hsmsOf, makeKey, moreSignatures, noneFailed, succeeds } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'

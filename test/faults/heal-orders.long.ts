@@ -5,7 +5,7 @@
 
 import { readFile } from 'node:fs/promises'
 import test from 'ava'
-import type { ActiveFault } from '@hsmlab/protocol/local'
+import type { ActiveFault } from '@hsmlab/operator-api'
 import { agreement, hsmsOf, succeeds } from '../support/cluster.ts'
 import { startInstance, USER1 } from '../support/instance.ts'
 import { childrenOf, servicesOf } from '../support/processes.ts'

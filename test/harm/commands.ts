@@ -1,5 +1,5 @@
 import { hsmlabProgram } from '@hsmlab/cli/testing'
-import { faultNames } from '@hsmlab/protocol/local'
+import { faultNames } from '@hsmlab/operator-api'
 
 /**
  * How a command treats a lived-in instance.

@@ -7,7 +7,7 @@ import {
   TagResourceCommand,
 } from '@aws-sdk/client-cloudhsm-v2'
 import test, { type ExecutionContext } from 'ava'
-import type { HsmStatus } from '@hsmlab/protocol/local'
+import type { HsmStatus } from '@hsmlab/operator-api'
 import { agreement, hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { auditIsComplete, labelsOf } from '../support/nats-services.ts'

@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava'
-import { endangersHsm, faultKind, faultNames } from '@hsmlab/protocol/local'
+import { endangersHsm, faultKind, faultNames } from '@hsmlab/operator-api'
 import { commandsOn } from '../backups/commands.ts'
 import { type Arguments, dataOf, startInstance, USER1 } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'

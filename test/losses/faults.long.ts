@@ -1,5 +1,5 @@
 import test from 'ava'
-import { faultKind } from '@hsmlab/protocol/local'
+import { faultKind } from '@hsmlab/operator-api'
 import { until } from '../support/until.ts'
 import { FAULT_CASES, HARMLESS, livedIn, runFaultCase } from './fault-cases.ts'
 

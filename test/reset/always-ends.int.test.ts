@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
+import { type FaultName, faultNames, isLasting } from '@hsmlab/operator-api'
 import { NODE } from '@hsmlab/ports/programs'
-import { type FaultName, faultNames, isLasting } from '@hsmlab/protocol/local'
 import { bin, makeHome, startInstance } from '../support/instance.ts'
 import { ownAddress } from '../support/network.ts'
 import { run } from '../support/run.ts'

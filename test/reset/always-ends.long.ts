@@ -1,6 +1,6 @@
 import test, { type ExecutionContext } from 'ava'
+import { type Fault, faultArguments, type FaultName, faultNames } from '@hsmlab/operator-api'
 import { SEED } from '@hsmlab/ports/seed'
-import { type Fault, faultArguments, type FaultName, faultNames } from '@hsmlab/protocol/local'
 import { succeeds } from '../support/cluster.ts'
 import { ADMIN, makeHome, type Owner, startInstance, upOnWarmHost } from '../support/instance.ts'
 import { startOverNats } from '../support/nats.ts'

@@ -1,7 +1,7 @@
 import { mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { commandWith, startDockerd } from '../support/compose/dockerd.ts'
 import { HSMLAB_IMAGE, makeHsmlabImage, makeNatsImage, NATS_IMAGE } from '../support/compose/images.ts'

@@ -4,14 +4,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import { memoryFolders } from '@hsmlab/adapter-leveldb'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import { nodeCertificateVerifier, opensslEngine, systemRandom } from '@hsmlab/adapter-node'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { observeHandler } from '@hsmlab/faults'
 import { openInstance } from '@hsmlab/instance'
 import { allApis } from '@hsmlab/instance/services/all-apis'
 import type { OpenService, Server } from '@hsmlab/instance/services/open-service'
 import { type RemoteService, type Service, titleOf } from '@hsmlab/instance/services/service'
 import { controlHandlers, startChaos, startMonitor, withCompositionHints } from '@hsmlab/operator'
-import { memoryBus, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import {
   COMMON_METHODS,
   type Fault,
@@ -21,7 +20,8 @@ import {
   localClient,
   type LocalMethods,
   remoteApi,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { memoryBus, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import { makeHome, type Owner, upOnWarmHost } from '../support/instance.ts'
 import { networkBus } from './memory-network.ts'
 import type { Break } from './oracle.ts'

@@ -1,6 +1,6 @@
 import { CloudHSMV2Client, DescribeClustersCommand } from '@aws-sdk/client-cloudhsm-v2'
 import { CreateKeyCommand, DescribeKeyCommand, EncryptCommand, KMSClient } from '@aws-sdk/client-kms'
-import { type Capability, type InstanceStatus, isAtFault } from '@hsmlab/protocol/local'
+import { type Capability, type InstanceStatus, isAtFault } from '@hsmlab/operator-api'
 
 export const HARMS = ['kill', 'pause', 'cut'] as const
 export const NATS_SERVERS = ['a', 'b', 'c'].map((letter) => `nats-us-east-1${letter}`)

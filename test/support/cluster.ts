@@ -1,6 +1,6 @@
 import { CloudHSMV2Client, CreateHsmCommand, DeleteHsmCommand } from '@aws-sdk/client-cloudhsm-v2'
 import type { ExecutionContext } from 'ava'
-import type { HsmStatus } from '@hsmlab/protocol/local'
+import type { HsmStatus } from '@hsmlab/operator-api'
 import { until } from './until.ts'
 import { type Home, type Running, USER1, type Arguments } from './instance.ts'
 import type { Signer } from './signers.ts'

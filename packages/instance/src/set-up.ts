@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
-import type { ServiceApis } from '@hsmlab/protocol/local'
+import type { ServiceApis } from '@hsmlab/operator-api'
 import type { Fixtures } from './fixtures/fixtures-file.ts'
 import { makeFixtures } from './fixtures/make-fixtures.ts'
 import { makeReadyMade, type ReadyMade, type ReadyMadeDeps } from './ready-made/make-ready-made.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { LENIENCIES, type Leniency, type StrictMode } from '@hsmlab/ports'
 
 type Environment = Readonly<Record<string, string | undefined>>

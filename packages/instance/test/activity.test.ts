@@ -1,6 +1,6 @@
 import test from 'ava'
+import { faultNames } from '@hsmlab/operator-api'
 import type { HttpHead } from '@hsmlab/ports'
-import { faultNames } from '@hsmlab/protocol/local'
 import { type Activity, openActivity } from '../src/services/activity.ts'
 
 const request = (target: string) => ({ headers: { 'x-amz-target': target } }) as unknown as HttpHead

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { LocalMethods } from '@hsmlab/protocol/local'
+import type { LocalMethods } from '@hsmlab/operator-api'
 import { handlerSwitch } from '../src/operator/handler-switch.ts'
 
 const connected = { emit: async () => true, onGone: () => undefined }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { instancePaths } from '@hsmlab/adapter-node/local'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import { openLastKnown } from '../src/services/last-known-file.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { ClusterId } from '@hsmlab/domain'
-import { LoginState } from '@hsmlab/protocol/local'
+import { LoginState } from '@hsmlab/operator-api'
 import { publishedLoginProblem, READY_MADE } from '../src/ready-made/facts.ts'
 
 const clusterId = 'cluster-aaaaaaaaaaa' as ClusterId

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { type FaultState, serviceAway } from '@hsmlab/operator-api'
 import { memoryLogger } from '@hsmlab/ports/memory'
-import { type FaultState, serviceAway } from '@hsmlab/protocol/local'
 import { servicePower } from '../src/runtime/service-power.ts'
 import { switchedApis } from '../src/runtime/switched-apis.ts'
 

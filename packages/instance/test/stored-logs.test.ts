@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { storedLogs } from '../src/repair/stored-logs.ts'
 import { type Files, folderWith } from './support/folders.ts'
 

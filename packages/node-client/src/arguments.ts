@@ -1,5 +1,5 @@
 import { isDeepStrictEqual, types } from 'node:util'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 
 /** Checks an argument or option, and returns a value that later changes by the caller cannot affect. Throws a `TypeError`. */
 export type Reader<A> = (value: unknown, name: string) => A

@@ -1,5 +1,6 @@
 /** The keys of the named methods: their templates, their readable names, and their public halves. */
 import { createPublicKey, type KeyObject } from 'node:crypto'
+import { invariant, toBase64 } from '@hsmlab/base'
 import { keyTypes, templateOfType } from '@hsmlab/client'
 import {
   CURVE_NAMES,
@@ -11,7 +12,6 @@ import {
   ed25519OfSpki,
   rsaSpki,
 } from '@hsmlab/crypto'
-import { invariant, toBase64 } from '@hsmlab/event-sourcing'
 import { flag, hexOrBytes, listOf, oneOf, type Reader, textOrBytes } from './arguments.ts'
 
 /** A key in the HSMs, as the methods of a client return it. */

@@ -2,6 +2,7 @@ import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import {
   curveOfEcParams,
   ecParams,
@@ -12,7 +13,6 @@ import {
   type KeyReference,
   referenceInfo,
 } from '@hsmlab/crypto'
-import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM } from '@hsmlab/pkcs11'
 import { execute, leaveOut, requireProgram } from '@hsmlab/ports/programs'
 import { opensslEngine, opensslProvider } from '../src/index.ts'

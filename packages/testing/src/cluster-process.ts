@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, giveUpDurability, readInstanceFile } from '@hsmlab/adapter-node/local'
 import { type CodeOptions, noticesInRun, ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
+import type { Problem } from '@hsmlab/operator-api'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import {
   byName,
@@ -18,7 +19,6 @@ import {
   variablesOf,
   withBoundProfile,
 } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import { serveCalls } from './serve-calls.ts'
 

@@ -1,4 +1,4 @@
-import type { Base64 } from '@hsmlab/event-sourcing'
+import type { Base64 } from '@hsmlab/base'
 
 export { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 export type { ChaosResult, ClientConfig, DueWork, FaultRequest, StartOptions, TestCluster } from './test-cluster.ts'

@@ -7,7 +7,7 @@
  * failures.
  */
 
-import { mutex } from '@hsmlab/event-sourcing'
+import { mutex } from '@hsmlab/base'
 import type { HsmError } from '@hsmlab/node-client'
 import {
   checkpointIn,
@@ -16,7 +16,7 @@ import {
   type MissedFaults,
   type ResultOf,
   revisionOf,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { openRoute, type Route } from './route.ts'
 import { fileEndOf, isTopOfNodeTest, registerLast, type RunningTest, runningTest } from './running-test.ts'
 import { internalsOf, reportMissed } from './start-cluster.ts'

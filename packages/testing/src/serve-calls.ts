@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, type ControlClient, withControl } from '@hsmlab/adapter-node/local'
 import type { Call, CallResult } from '@hsmlab/instance'
-import type { CONTROL_METHODS, LocalError, WorkDone } from '@hsmlab/protocol/local'
+import type { CONTROL_METHODS, LocalError, WorkDone } from '@hsmlab/operator-api'
 
 type Serve = (call: Call) => Promise<CallResult>
 

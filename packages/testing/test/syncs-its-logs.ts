@@ -1,6 +1,6 @@
 import { constants, readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 
 /** Whether the instance on this data folder has opened a head file for synchronous writes. It needs Linux's /proc. */
 export const syncsItsLogs = (dataDirectory: string): boolean => {

@@ -1,6 +1,7 @@
 import type * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { ReadFailure } from '@hsmlab/event-store'
+import type { AuditRange, AuditStream } from '@hsmlab/operator-api'
 import {
   dropCounter,
   type HasBus,
@@ -11,7 +12,7 @@ import {
   inTime,
   type Unsubscribe,
 } from '@hsmlab/ports'
-import type { AuditGap, AuditRange, AuditRepair, AuditStream, SignedAuditHead } from '@hsmlab/protocol/local'
+import type { AuditGap, AuditRepair, SignedAuditHead } from '@hsmlab/protocol'
 import { type FollowerDeps, HsmFollower } from './hsm-follower.ts'
 import { missingRanges, readRecords } from './read-records.ts'
 import { type RecordsListener, sinkLog, type SinkLogOptions } from './sink-log.ts'

@@ -1,7 +1,8 @@
 import * as t from 'io-ts'
 import { auditText, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
-import type { AuditGap, AuditStream } from '@hsmlab/protocol/local'
+import type { AuditStream } from '@hsmlab/operator-api'
+import type { AuditGap } from '@hsmlab/protocol'
 import type { AuditSinkEvent } from './codec.ts'
 
 type RecordRun = Readonly<{ from: number; position: number }>

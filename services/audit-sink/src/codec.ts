@@ -1,20 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import { ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 import {
   Base64Codec,
   canonicalJson,
   decodeQuickly,
-  type DecodeError,
-  eventCodec,
   type Json,
   type Message,
   parseJsonBytes,
   utf8Bytes,
-  versioned,
-} from '@hsmlab/event-sourcing'
-import { AuditRepair, SignedAuditHead } from '@hsmlab/protocol/local'
+} from '@hsmlab/base'
+import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import { ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
+import { type DecodeError, eventCodec, versioned } from '@hsmlab/event-sourcing'
+import { AuditRepair, SignedAuditHead } from '@hsmlab/protocol'
 
 const LogTaken = t.strict({
   clusterId: ClusterIdCodec,

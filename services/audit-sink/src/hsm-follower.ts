@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
 import { auditHeadStatement } from '@hsmlab/domain/hsm'
-import { fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import {
   type dropCounter,
   type HasBus,
@@ -11,8 +11,14 @@ import {
   subject,
   type Unsubscribe,
 } from '@hsmlab/ports'
-import { decodeLogRun, encodeLogRequest, LOG_NONCE_SIZE, type LogRun, subjects } from '@hsmlab/protocol'
-import { SignedAuditHead } from '@hsmlab/protocol/local'
+import {
+  decodeLogRun,
+  encodeLogRequest,
+  LOG_NONCE_SIZE,
+  type LogRun,
+  SignedAuditHead,
+  subjects,
+} from '@hsmlab/protocol'
 import type { SinkLog } from './sink-log.ts'
 import { type FollowedLog, followedLog } from './state.ts'
 import { takeRun } from './take-run.ts'

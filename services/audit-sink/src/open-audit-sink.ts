@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Tagged } from '@hsmlab/base'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import type { Tagged } from '@hsmlab/event-sourcing'
 import type {
   DiskReplacement,
   HasBus,
@@ -10,8 +10,8 @@ import type {
   HasRandom,
   StoreFailure,
 } from '@hsmlab/ports'
-import { auditDamageText } from '@hsmlab/protocol/local'
 import { describeOpenFailure, mayPass, type OpenFailure, openEventStore, type HasDisk } from '@hsmlab/event-store'
+import { auditDamageText } from '@hsmlab/protocol'
 import { AUDIT_LOG_IDENTITY, type AuditSink, startAuditSink } from './audit-sink.ts'
 import { repairAuditLog } from './repair-log.ts'
 import { auditSinkFold } from './sink-fold.ts'

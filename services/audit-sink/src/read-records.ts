@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { payloadOf, type ReadFailure } from '@hsmlab/event-store'
-import type { AuditGap, AuditRange } from '@hsmlab/protocol/local'
+import type { AuditRange } from '@hsmlab/operator-api'
+import type { AuditGap } from '@hsmlab/protocol'
 import { decodeAuditSinkEvent } from './codec.ts'
 import type { FoldedSink } from './sink-fold.ts'
 import type { RecordsListener, SinkLogOptions } from './sink-log.ts'

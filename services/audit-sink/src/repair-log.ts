@@ -2,7 +2,6 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import type { DiskReplacement, HasClock, StoreFailure } from '@hsmlab/ports'
-import type { AuditDamage, AuditGap } from '@hsmlab/protocol/local'
 import {
   type AppendRefusal,
   type OpenFailure,
@@ -15,6 +14,7 @@ import {
   writeLog,
   type HasSha256,
 } from '@hsmlab/event-store'
+import type { AuditDamage, AuditGap } from '@hsmlab/protocol'
 import { auditCatalogue } from './catalogue.ts'
 import { type AuditSinkEvent, decodeAuditSinkEvent, encodeAuditSinkEvent } from './codec.ts'
 import { emptyAuditSink, evolveAuditSink, followedLog } from './state.ts'

@@ -1,7 +1,8 @@
+import { type Base64, canonicalJson } from '@hsmlab/base'
 import { type AuditCursor, type AuditHead, emptyAuditHead, firstAuditCursor } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
-import { type Base64, canonicalJson } from '@hsmlab/event-sourcing'
-import type { AuditRepair, SignedAuditHead, SinkPosition } from '@hsmlab/protocol/local'
+import type { SinkPosition } from '@hsmlab/operator-api'
+import type { AuditRepair, SignedAuditHead } from '@hsmlab/protocol'
 import type { AuditSinkEvent } from './codec.ts'
 
 /** How far the sink has followed one HSM. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, parseJson, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
-import { fromBase64, parseJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type HasBus, type HasClock, type HasCryptoEngine, LONG_POLL_MILLIS, subject } from '@hsmlab/ports'
 import { ClusterMemberships, Membership, MembershipsRequest, subjects } from '@hsmlab/protocol'
 import { type FollowedHsm, REQUEST_MILLIS } from './hsm-follower.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
-import type { AuditRange, AuditStream } from '@hsmlab/protocol/local'
+import type { AuditRange, AuditStream } from '@hsmlab/operator-api'
 import { localAuditReader } from '../src/operator-api/local-audit.ts'
 
 const hsmId = 'hsm-aaaaaaaaaaa' as HsmId

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Text } from '@hsmlab/base'
 import { verifyAuditChain } from '@hsmlab/domain/hsm'
-import { utf8Text } from '@hsmlab/event-sourcing'
 import type { Disk, DiskReplacement } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { auditSinkFold, encodeSinkSnapshot } from '../src/sink-fold.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson, utf8Bytes } from '@hsmlab/base'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type DiskReplacement, subject } from '@hsmlab/ports'
 import { memoryDisk, seededRandom } from '@hsmlab/ports/memory'
 import { subjects } from '@hsmlab/protocol'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import { realCluster } from '@hsmlab/hsm-node/testing'
 import { longPolls, subject } from '@hsmlab/ports'
 import { MembershipsRequest, subjects } from '@hsmlab/protocol'

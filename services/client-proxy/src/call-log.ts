@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientLog } from '@hsmlab/client'
+import { errorKindOf } from '@hsmlab/operator-api'
 import { reasonOf } from '@hsmlab/pkcs11'
 import type { CallResult } from '@hsmlab/pkcs11-server'
 import type { CallListener } from '@hsmlab/pkcs11-server/p11-kit'
-import { errorKindOf } from '@hsmlab/protocol/local'
 
 type Line = Readonly<{ level: 'debug' | 'error'; text: string }>
 

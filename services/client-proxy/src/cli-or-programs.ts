@@ -1,6 +1,6 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
+import { fileShortageReply, type LocalConnection, type LocalPeer } from '@hsmlab/operator-api'
 import type { ByteConnection, ByteReceiver, ByteServer } from '@hsmlab/ports'
-import { fileShortageReply, type LocalConnection, type LocalPeer } from '@hsmlab/protocol/local'
 
 /** A request of `cloudhsm-cli` is a line of JSON. No PKCS#11 client begins with this byte. */
 const BRACE = 0x7b

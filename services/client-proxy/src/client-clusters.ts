@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ToolClusters } from '@hsmlab/operator-api'
 import { CLIENT_TOOLS, type HasClientFiles } from '@hsmlab/ports'
-import type { ToolClusters } from '@hsmlab/protocol/local'
 import type { ClusterSelector } from './cluster-selector.ts'
 import { programStart } from './program-start.ts'
 

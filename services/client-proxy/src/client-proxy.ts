@@ -19,6 +19,16 @@ import {
   trafficOfClients,
   type UseCounter,
 } from '@hsmlab/client'
+import {
+  addTraffic,
+  joinedTraffic,
+  type LocalConnection,
+  type LocalPeer,
+  type ProgramTraffic,
+  type ProxyTraffic,
+  type RecordedCall,
+  type ToolClusters,
+} from '@hsmlab/operator-api'
 import { type Cryptoki, type CryptokiConnection, DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
 import type { HsmId } from '@hsmlab/domain'
 import {
@@ -36,16 +46,6 @@ import {
   type Strictness,
 } from '@hsmlab/ports'
 import type { ListenerIdentity } from '@hsmlab/protocol'
-import {
-  addTraffic,
-  joinedTraffic,
-  type ProgramTraffic,
-  type LocalConnection,
-  type LocalPeer,
-  type ProxyTraffic,
-  type ToolClusters,
-  type RecordedCall,
-} from '@hsmlab/protocol/local'
 import { MASS_START, programAdmission } from './admit-program.ts'
 import { cliClusters } from './cli-clusters.ts'
 import { clientClusters } from './client-clusters.ts'

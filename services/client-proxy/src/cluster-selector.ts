@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { ClusterClient, ClusterFollower } from '@hsmlab/client'
 import { chooseCluster } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
 import {

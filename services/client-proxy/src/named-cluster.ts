@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { unlessThrown } from '@hsmlab/base'
 import { chooseCluster, type ClusterChoice, ClusterIdCodec, type ClusterNames, clustersAt } from '@hsmlab/domain'
-import { unlessThrown } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasCryptoEngine } from '@hsmlab/ports'
 import { pemBlocks } from '@hsmlab/user-files'
 import { hsmInServerName, isSimulated } from './configured-addresses.ts'

@@ -1,8 +1,8 @@
+import { fromBase64, utf8Text } from '@hsmlab/base'
 import type { FailedCall, NeedsWatch, ProgramWatch } from '@hsmlab/client'
-import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
+import { isFailure, programName, type ProgramTraffic } from '@hsmlab/operator-api'
 import { CLIENT_TOOLS, type ClientTool, type Clock } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
-import { isFailure, programName, type ProgramTraffic } from '@hsmlab/protocol/local'
 import { ownFix } from './own-fix.ts'
 import type { OwnSettings, RemoteProgram } from './settings-files.ts'
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import { readClientConfiguration } from '@hsmlab/client'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasClientFiles } from '@hsmlab/ports'
 import { readText } from '@hsmlab/user-files'
 import type { ProgramStart } from './program-list.ts'

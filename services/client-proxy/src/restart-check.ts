@@ -7,6 +7,13 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { AVAILABILITY_HINT, holdersNeeded } from '@hsmlab/client'
+import {
+  CLI_PREFIX,
+  type ClusterAtStart,
+  PKCS11_FUNCTIONS,
+  type ProxyProgram,
+  type Restart,
+} from '@hsmlab/operator-api'
 import type { Rejection } from '@hsmlab/pkcs11'
 import {
   type ClientTool,
@@ -16,13 +23,6 @@ import {
   LENIENT,
   type Strictness,
 } from '@hsmlab/ports'
-import {
-  CLI_PREFIX,
-  type ClusterAtStart,
-  PKCS11_FUNCTIONS,
-  type ProxyProgram,
-  type Restart,
-} from '@hsmlab/protocol/local'
 import { programAdmission } from './admit-program.ts'
 import type { ClusterClients } from './cluster-clients.ts'
 import type { ClusterSelector, SelectedCluster } from './cluster-selector.ts'

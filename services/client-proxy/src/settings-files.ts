@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Text } from '@hsmlab/base'
 import { type ConfiguredCluster, readClientConfiguration, serversOf, unnamedCluster } from '@hsmlab/client'
-import { utf8Text } from '@hsmlab/event-sourcing'
 import { CLIENT_TOOLS, type ClientCredentials, type ClientTool, type HasClientFiles } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import { hsmInServerName, type Source } from './configured-addresses.ts'

@@ -1,5 +1,5 @@
+import { awsCommand } from '@hsmlab/base'
 import type { Rejection } from '@hsmlab/pkcs11'
-import { awsCommand } from '@hsmlab/user-files'
 
 /** Messages that explain why a program finds no cluster and how to fix it. PKCS#11 return values cannot express this. */
 

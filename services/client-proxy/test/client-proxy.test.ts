@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { type CkrName, rejection } from '@hsmlab/pkcs11'
 import { STRICT } from '@hsmlab/ports'
 import { callLog, errorLine } from '../src/call-log.ts'

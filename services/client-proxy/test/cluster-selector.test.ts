@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { clientClusters } from '../src/client-clusters.ts'
 import type { ClusterSelector } from '../src/cluster-selector.ts'
 import {

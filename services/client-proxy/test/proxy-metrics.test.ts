@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { HsmId } from '@hsmlab/domain'
-import { latencyBin } from '@hsmlab/protocol/local'
+import { latencyBin } from '@hsmlab/operator-api'
 import { proxyMetrics } from '../src/operator-api/proxy-metrics.ts'
 
 test('latencies by operation become a histogram in seconds whose buckets add up', (t) => {

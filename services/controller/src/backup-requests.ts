@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import {
   backupArn,
   backupsOf,
@@ -16,7 +17,6 @@ import {
   type AccountRegion,
 } from '@hsmlab/domain/cluster'
 import type { BackupId, ClusterId } from '@hsmlab/domain'
-import { invariant } from '@hsmlab/event-sourcing'
 import type { ControllerEnv, ControllerIdentity, SharedThroughRam } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
 import { drawBackupId } from './draw-ids.ts'

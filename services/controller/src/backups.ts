@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { fromBase64, toBase64, type Tagged } from '@hsmlab/event-sourcing'
+import { fromBase64, type Tagged, toBase64 } from '@hsmlab/base'
 import type { Backup, TakenBackup } from '@hsmlab/domain/cluster'
 import type { BackupId, CommandId, HsmId, AvailabilityZone } from '@hsmlab/domain'
 import { sha256InSlices, storeReason } from '@hsmlab/ports'

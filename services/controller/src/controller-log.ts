@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Cause, CauseOf, Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import {
   type ClusterCommand,
   clusterDecider,
@@ -12,6 +12,7 @@ import {
   type NetworkCommand,
   type NetworkRejection,
 } from '@hsmlab/domain/cluster'
+import type { Cause, CauseOf } from '@hsmlab/event-sourcing'
 import type { StoreFailure, Unsubscribe } from '@hsmlab/ports'
 import {
   type EventStore,

@@ -16,10 +16,10 @@ import type {
   AccountRegion,
 } from '@hsmlab/domain/cluster'
 import type { Cause, CauseOf } from '@hsmlab/event-sourcing'
+import type { AsyncResult, BackupCheck, Fault, LogProblem } from '@hsmlab/operator-api'
 import type { DueWork, Unsubscribe } from '@hsmlab/ports'
 import type { HsmDescription, SignedMembership } from '@hsmlab/protocol'
 import type { EventStore } from '@hsmlab/event-store'
-import type { Fault, AsyncResult, BackupCheck, LogProblem } from '@hsmlab/protocol/local'
 import type { BackupRequests } from './backup-requests.ts'
 import type { ControllerSettings } from './controller-env.ts'
 import type { ControllerRefusal, ControllerUnavailable } from './refusal.ts'

@@ -1,5 +1,5 @@
 import { allClusters, type Cluster, type ControlPlane, findBackup, type Hsm, hsmsOf } from '@hsmlab/domain/cluster'
-import type { LogProblem } from '@hsmlab/protocol/local'
+import type { LogProblem } from '@hsmlab/operator-api'
 
 /** Whether the HSM is a replacement that was restored from a backup older than the failure, because no HSM had the cluster's content. */
 const hasFallenBack = (plane: ControlPlane, cluster: Cluster, hsm: Hsm): boolean => {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { mutex } from '@hsmlab/base'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { mutex } from '@hsmlab/event-sourcing'
 import type { ControlNotification, ControlOperationName, ControlReplyOf, ControlRequestOf } from '@hsmlab/protocol'
 import { type ControlClient, controlClient, type ControlFailure } from '@hsmlab/control-channel'
 import type { ControllerEnv, ControllerIdentity } from './controller-env.ts'

@@ -1,3 +1,4 @@
+import { awsCommand } from '@hsmlab/base'
 import type { BackupId } from '@hsmlab/domain'
 import {
   allClusters,
@@ -7,9 +8,8 @@ import {
   type Hsm,
   hsmsOf,
 } from '@hsmlab/domain/cluster'
+import type { LogProblem } from '@hsmlab/operator-api'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { LogProblem } from '@hsmlab/protocol/local'
-import { awsCommand } from '@hsmlab/user-files'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 
 /*

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import type { BackupId } from '@hsmlab/domain'
 import {
   allBackups,

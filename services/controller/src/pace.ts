@@ -1,6 +1,6 @@
 import type { ClusterId, HsmId } from '@hsmlab/domain'
 import { allClusters, type Cluster, type ControlPlane, hasContent, hsmsOf } from '@hsmlab/domain/cluster'
-import type { Fault } from '@hsmlab/protocol/local'
+import type { Fault } from '@hsmlab/operator-api'
 
 /** Requests that delay or hasten the controller's steps. They are kept in memory only, so the operator repeats them after a restart. */
 export type Pace = Readonly<{

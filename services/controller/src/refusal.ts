@@ -1,6 +1,6 @@
+import type { Tagged } from '@hsmlab/base'
 import type { BackupId } from '@hsmlab/domain'
 import type { ClusterRejection } from '@hsmlab/domain/cluster'
-import type { Tagged } from '@hsmlab/event-sourcing'
 import type { CertificateRejection } from '@hsmlab/ports'
 
 /** The log has stopped. The request may have taken effect. */

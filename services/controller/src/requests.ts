@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import {
   backupArn,
   type BackupReference,
@@ -15,7 +16,6 @@ import {
   type AccountRegion,
 } from '@hsmlab/domain/cluster'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
-import { invariant } from '@hsmlab/event-sourcing'
 import type { StoredBackup } from './backups.ts'
 import type { Controller } from './controller.ts'
 import type { ControllerEnv } from './controller-env.ts'

@@ -1,5 +1,5 @@
+import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Ed25519KeyPair, Primitives } from '@hsmlab/crypto'
-import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Cluster, targetType } from '@hsmlab/domain/cluster'
 import { type ClusterMemberships, Membership, type SignedMembership, trustAnchorStatement } from '@hsmlab/protocol'
 

@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Tagged, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { type Tagged, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import type { BackupDigest } from '@hsmlab/domain/cluster'
 import type { BackupId } from '@hsmlab/domain'
 import { mayPass } from '@hsmlab/event-store'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Disk, KeyValueStore, StoreFailure } from '@hsmlab/ports'
-import type { Problem } from '@hsmlab/protocol/local'
 
 export type VaultFailure =
   | StoreFailure

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { AvailabilityZone, BackupId, HsmId } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { BACKUP_SIZE_MAX } from '@hsmlab/protocol'
 import { takeBackup } from '../src/backups.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { fromBase64, utf8Bytes } from '@hsmlab/base'
 import { stateOf } from '@hsmlab/domain/cluster'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { fromBase64, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
+import { fromBase64, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects, trustAnchorStatement } from '@hsmlab/protocol'
 import { activeCluster, createCluster, right, type VirtualLab, virtualLab } from './lab.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import { quickEngine } from '@hsmlab/crypto/testing'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKR, nameOf } from '@hsmlab/pkcs11'
 import { subject } from '@hsmlab/ports'
 import { memoryBus, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'

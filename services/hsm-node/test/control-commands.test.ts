@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { BackupId, ClusterId, CommandId } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import type { ControlRefusal } from '@hsmlab/protocol'
 import { createHsm, openHsm } from '../src/device/open-hsm.ts'

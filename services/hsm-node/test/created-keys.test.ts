@@ -1,6 +1,6 @@
 import test from 'ava'
+import { parseJsonBytes, utf8Text } from '@hsmlab/base'
 import type { KeyHandle } from '@hsmlab/domain'
-import { parseJsonBytes, utf8Text } from '@hsmlab/event-sourcing'
 import { CKM, CKR, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
 import {
   type CreateKeyRequest,

@@ -1,4 +1,5 @@
 import test from 'ava'
+import { canonicalJson, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { HsmId, KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import {
@@ -9,7 +10,6 @@ import {
   type HsmState,
   readHsmSnapshot,
 } from '@hsmlab/domain/hsm'
-import { canonicalJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { virtualClock } from '@hsmlab/ports/memory'
 import { type AuditProgress, decodeHsmSnapshot, encodeHsmSnapshot } from '../src/log/hsm-snapshot.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { toBase64 } from '@hsmlab/base'
 import type { CommandId, Username } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { CKM } from '@hsmlab/pkcs11'
 import { OPERATION } from '@hsmlab/protocol'
 import { realCluster } from './real-cluster.ts'

@@ -1,12 +1,18 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { parseJsonBytes } from '@hsmlab/base'
 import { auditOf, firstAuditCursor } from '@hsmlab/domain/hsm'
-import { parseJsonBytes } from '@hsmlab/event-sourcing'
 import { failing, IO_ERROR } from '@hsmlab/event-store/testing'
 import { subject } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
-import { decodeLogRun, encodeLogRequest, LOG_NONCE_SIZE, RUN_BYTES_MAX, subjects } from '@hsmlab/protocol'
-import type { SignedAuditHead } from '@hsmlab/protocol/local'
+import {
+  decodeLogRun,
+  encodeLogRequest,
+  LOG_NONCE_SIZE,
+  RUN_BYTES_MAX,
+  type SignedAuditHead,
+  subjects,
+} from '@hsmlab/protocol'
 import { LINGER_MILLIS } from '../src/log/log-publisher.ts'
 import { right } from './client/key-steps.ts'
 import { loggedEvents, rawChannel } from './raw-channel.ts'

@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava'
+import { toBase64 } from '@hsmlab/base'
 import type { KeyHandle } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { rawChannel } from './raw-channel.ts'
 import { realCluster } from './real-cluster.ts'
 

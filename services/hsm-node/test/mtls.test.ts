@@ -1,6 +1,6 @@
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { HsmEnv } from '../src/device/hsm-env.ts'
 import { freshId, rawChannel } from './raw-channel.ts'
 import { CERTIFICATE, realCluster } from './real-cluster.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, canonicalJson, toBase64, utf8Bytes } from '@hsmlab/base'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import type { AvailabilityZone, ClusterId, CommandId, HsmId } from '@hsmlab/domain'
-import { type Base64, canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { DeviceHome, DeviceStorage, Disk, Nvram, StoreFailure } from '@hsmlab/ports'
 import { memoryBus, memoryDisk, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type ControlRequestOf, Membership } from '@hsmlab/protocol'

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CommandId, KeyHandle, Username } from '@hsmlab/domain'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, CKR, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
 import {
   bodiesOf,

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { utf8Bytes } from '@hsmlab/base'
 import { quickEngine } from '@hsmlab/crypto/testing'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { CACHED_PASSWORDS_MAX, passwordCache } from '../src/operations/password-cache.ts'
 import { rawChannel } from './raw-channel.ts'

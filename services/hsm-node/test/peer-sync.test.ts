@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { subject } from '@hsmlab/ports'
 import { encodeLogRequest, OPERATION, subjects } from '@hsmlab/protocol'
 import { type RealCluster, realCluster } from './real-cluster.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { ecParams } from '@hsmlab/crypto'
 import { decodeHsmFact, type HsmEvent } from '@hsmlab/domain/hsm'
-import { fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { CKM, CKR, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { subject } from '@hsmlab/ports'
 import {

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Username } from '@hsmlab/domain'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CERTIFICATE, loggedInUser } from './logged-in-user.ts'
 import { freshId, loggedEvents } from './raw-channel.ts'
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, type CryptoEngine, handshake } from '@hsmlab/crypto'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Bus, subject } from '@hsmlab/ports'
 import { seededRandom } from '@hsmlab/ports/memory'
 import {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallResult, LocalError } from '@hsmlab/protocol/local'
+import type { CallResult, LocalError } from '@hsmlab/operator-api'
 
 export type EachResult<Target, A> = Readonly<{
   results: ReadonlyArray<A>

@@ -7,7 +7,7 @@ import type {
   HsmNodeHandle,
   LoginState,
   ServiceApis,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { callEach } from './call-each.ts'
 
 /** HSMs may have different users. A login counts as valid only if it is valid on all HSMs that answer. */

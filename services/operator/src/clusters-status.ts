@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { fromBase64 } from '@hsmlab/base'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import { fromBase64 } from '@hsmlab/event-sourcing'
-import { type HsmDescription, isRunning } from '@hsmlab/protocol'
 import {
   type ActiveFault,
   type CallResult,
@@ -19,7 +18,8 @@ import {
   type ServiceApis,
   type ToolClusters,
   type UncheckedPart,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type HsmDescription, isRunning } from '@hsmlab/protocol'
 import { callEach } from './call-each.ts'
 import { namedPrograms } from './named-programs.ts'
 import type { HsmSummary } from './services.ts'

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KnownLogin } from '@hsmlab/hsm-node'
-import { inTime, type MetricSource } from '@hsmlab/ports'
 import {
   BACKUP_METHODS,
   type ControlMethods,
@@ -10,7 +9,8 @@ import {
   type LocalHandlers,
   mergedMetrics,
   pickApi,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { inTime, type MetricSource } from '@hsmlab/ports'
 import { callAny, callEach } from './call-each.ts'
 import { clockHandlers } from './clock/clock-handlers.ts'
 import { clusterLogins } from './cluster-logins.ts'

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HarmedCall } from '@hsmlab/faults'
-import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type CallCursor,
   type ControlMethods,
@@ -9,7 +8,8 @@ import {
   type FollowedCall,
   pageRoom,
   type ServiceApi,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, inTime } from '@hsmlab/ports'
 import { type FaultHistory, withFaults } from './refusals.ts'
 
 /** How long to wait for a service, which may be paused. */

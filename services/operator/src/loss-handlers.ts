@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type CallResult,
   type ControlMethods,
@@ -8,7 +7,8 @@ import {
   harmedHsms,
   type LocalHandlers,
   type Loss,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, inTime } from '@hsmlab/ports'
 import type { Chaos } from './faults/fault-control.ts'
 import type { HistoryReader } from './services.ts'
 

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { groupedCountText } from '@hsmlab/base'
 import { handleText, type HsmId } from '@hsmlab/domain'
-import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { HsmDescription } from '@hsmlab/protocol'
 import type {
   ActiveFault,
   ClusterAtStart,
@@ -9,7 +8,8 @@ import type {
   NamedProgram,
   ProxyProgram,
   Restart,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { HsmDescription } from '@hsmlab/protocol'
 import { MAKE_ROOM_ADVICE } from './diagnosis/fix.ts'
 
 /** `running` has the HSMs that answered the operator. */

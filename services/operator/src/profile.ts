@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProfileApi } from '@hsmlab/protocol/local'
+import type { ProfileApi } from '@hsmlab/operator-api'
 
 /** Profiles the calls of all services. Fails if any of them fails, because a partial profile would look complete. */
 export const joinedProfile = (services: () => ReadonlyArray<ProfileApi>): ProfileApi => ({

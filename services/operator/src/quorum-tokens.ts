@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ControlMethods, HsmNodeHandle, ResultOf } from '@hsmlab/operator-api'
 import { isRunning } from '@hsmlab/protocol'
-import type { ControlMethods, HsmNodeHandle, ResultOf } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 
 type QuorumTokens = ResultOf<ControlMethods['quorumTokens']>

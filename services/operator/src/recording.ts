@@ -5,7 +5,7 @@ import {
   type Recording,
   recordingPage,
   wholeRecording,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 /** Merges the call recordings of all services. Fails while any of them is unreachable. */
 export const joinedRecorder = (recorders: () => ReadonlyArray<ProgramCallRecorder>): ProgramCallRecorder => {

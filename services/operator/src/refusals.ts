@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { couldHit, type HarmedCall } from '@hsmlab/faults'
-import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type CallResult,
   mergedCauses,
@@ -9,7 +8,8 @@ import {
   type RefusalMethods,
   type ServiceApi,
   type ServiceApis,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, inTime } from '@hsmlab/ports'
 import { explainRefusals } from './diagnosis/explain-refusals.ts'
 import type { Monitor } from './diagnosis/monitor.ts'
 import type { Chaos } from './faults/fault-control.ts'

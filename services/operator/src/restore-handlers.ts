@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, ClusterSuccession, ControlMethods, LocalHandlers, ServiceApis } from '@hsmlab/protocol/local'
+import type { AsyncResult, ClusterSuccession, ControlMethods, LocalHandlers, ServiceApis } from '@hsmlab/operator-api'
 import { callEach } from './call-each.ts'
 
 export type RestoreDeps = Pick<ServiceApis, 'proxies'> &

@@ -8,7 +8,7 @@ import type {
   ResultOf,
   ServiceApi,
   ServiceStatus,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { OutdatedVolume } from './diagnosis/container-hints.ts'
 
 export type HsmSummary = ClusterSummary['hsms'][number]

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { inSteps } from '@hsmlab/faults'
-import { type Clock, defaultRulesOff, type Leniency } from '@hsmlab/ports'
 import {
   type CallResult,
   type ControlMethods,
@@ -16,7 +15,8 @@ import {
   type ServiceApis,
   type UncheckedPart,
   warningsOf,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, defaultRulesOff, type Leniency } from '@hsmlab/ports'
 import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
 import { ANSWER_STEPS, type Monitor } from './diagnosis/monitor.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type ControlMethods, InstanceStatus, type LocalHandlers } from '@hsmlab/operator-api'
 import { type Clock, sleep } from '@hsmlab/ports'
-import { type ControlMethods, type LocalHandlers, InstanceStatus } from '@hsmlab/protocol/local'
 
 type Handlers = LocalHandlers<ControlMethods>
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlMethods, LocalHandlers, Loss, Problem } from '@hsmlab/protocol/local'
+import type { ControlMethods, LocalHandlers, Loss, Problem } from '@hsmlab/operator-api'
 import { apiOperations } from '../src/api/operations.ts'
 import { HSM_A } from './support/memory-operator.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlMethods, EventOf } from '@hsmlab/protocol/local'
+import type { ControlMethods, EventOf } from '@hsmlab/operator-api'
 import { CLUSTER, HSM_A, HSM_B, memoryOperator, sinkOf, ZONE_B } from './support/memory-operator.ts'
 
 const AWAY = { left: { code: 'ServiceAway' } }

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import type { HsmNodeHandle } from '@hsmlab/operator-api'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { HsmNodeHandle } from '@hsmlab/protocol/local'
 import { endEarlierFaults } from '../src/index.ts'
 
 test('a new operator ends the faults of the previous one in each service, and keeps its own', async (t) => {

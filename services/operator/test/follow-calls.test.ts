@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import type { FeedApi, FollowedCall, FollowedPage } from '@hsmlab/operator-api'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { FeedApi, FollowedCall, FollowedPage } from '@hsmlab/protocol/local'
 import { followCalls } from '../src/follow-calls.ts'
 
 const NO_FAULTS = { active: () => [], ended: () => [] }

@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlMethods, type Fault, type FaultState, HEAL_MILLIS_MAX } from '@hsmlab/protocol/local'
+import { type ControlMethods, type Fault, type FaultState, HEAL_MILLIS_MAX } from '@hsmlab/operator-api'
 import { HELD_UP_MILLIS_MAX } from '../src/faults/unless-held-up.ts'
 import { HSM_B, memoryOperator, sinkOf, ZONE_B } from './support/memory-operator.ts'
 

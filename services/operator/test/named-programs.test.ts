@@ -1,6 +1,6 @@
 import test from 'ava'
+import type { ProxyProgram } from '@hsmlab/operator-api'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { ProxyProgram } from '@hsmlab/protocol/local'
 import { namedPrograms } from '../src/named-programs.ts'
 
 test("the fix for a program is to make room if its cluster's HSMs have a full disk", async (t) => {

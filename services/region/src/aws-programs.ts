@@ -1,6 +1,6 @@
 import type { AnsweredCall } from '@hsmlab/aws-front'
+import { type AwsProgram, isFailure } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import { type AwsProgram, isFailure } from '@hsmlab/protocol/local'
 
 /** Counts the requests of each program and caller. A row ends after five minutes without a call. */
 export interface AwsPrograms {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ClusterGroups, clusterGroupsOf } from '@hsmlab/aws-cloudwatch'
 import { isOf } from '@hsmlab/domain/cluster'
-import type { AuditReader } from '@hsmlab/protocol/local'
+import type { AuditReader } from '@hsmlab/operator-api'
 import type { ControllerSide } from './controller-side.ts'
 
 /** The log groups of clusters. The controller provides their owners, and the audit sink provides their events. */

@@ -6,12 +6,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { CLOUDHSM_NAMESPACE, MONITORING_SESSIONS } from '@hsmlab/aws-cloudwatch'
 import { awsError, type Call, explained, type Input, type Outcome, type Service } from '@hsmlab/aws-front'
+import { invariant } from '@hsmlab/base'
 import type { Controller } from '@hsmlab/controller'
 import type { HsmId } from '@hsmlab/domain'
 import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
-import { invariant } from '@hsmlab/event-sourcing'
+import { type ControlPlaneView, type KnownCluster, OWN_USER_AGENT } from '@hsmlab/operator-api'
 import { ruleNote, type Strictness } from '@hsmlab/ports'
-import { type ControlPlaneView, type KnownCluster, OWN_USER_AGENT } from '@hsmlab/protocol/local'
 
 type Run = Service['rows'][string]['run']
 type Wrappers = Readonly<Record<string, (run: Run) => Run>>

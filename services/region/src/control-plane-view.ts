@@ -1,6 +1,6 @@
 import type { Controller } from '@hsmlab/controller'
 import { allClusters, cidrOf, type Cluster, hsmsOf, hsmSubnets, stateOf } from '@hsmlab/domain/cluster'
-import type { ControlPlaneView, KnownCluster, KnownVpc } from '@hsmlab/protocol/local'
+import type { ControlPlaneView, KnownCluster, KnownVpc } from '@hsmlab/operator-api'
 
 /** The account of access keys that do not identify an account. */
 export const DEFAULT_ACCOUNT = '000000000000'

@@ -16,7 +16,6 @@ import {
 import { stoppable } from '@hsmlab/aws-kit'
 import { type Controller, controllerMetrics } from '@hsmlab/controller'
 import type { Cause } from '@hsmlab/event-sourcing'
-import type { HasLogger, HasRandom, Metric, MetricSource } from '@hsmlab/ports'
 import type {
   AwsCall,
   AwsMethods,
@@ -24,7 +23,8 @@ import type {
   LocalClient,
   LocalHandlers,
   LogProblem,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { HasLogger, HasRandom, Metric, MetricSource } from '@hsmlab/ports'
 import { delayingJoins } from './cluster-rules.ts'
 import { controlPlaneView } from './control-plane-view.ts'
 

@@ -10,6 +10,7 @@ import {
   signedServiceIds,
 } from '@hsmlab/aws-front'
 import { sts } from '@hsmlab/aws-identity'
+import { asksForMetrics, type AuditReader, metricsRoute } from '@hsmlab/operator-api'
 import {
   type HasClock,
   type HasLogger,
@@ -21,7 +22,6 @@ import {
   type MayTrace,
   type MetricSource,
 } from '@hsmlab/ports'
-import { asksForMetrics, type AuditReader, metricsRoute } from '@hsmlab/protocol/local'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'

@@ -2,8 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { blockFilesIn, type BlockHolder, EBS } from '@hsmlab/aws-ec2'
 import { objectFilesIn, type ObjectHolder, S3 } from '@hsmlab/aws-s3'
 import { checkFiles, type NamedFile } from '@hsmlab/event-store'
+import type { FileVerifier } from '@hsmlab/operator-api'
 import type { ByteFiles } from '@hsmlab/ports'
-import type { FileVerifier } from '@hsmlab/protocol/local'
 import type { Services } from './open-services.ts'
 
 type Env = Omit<Parameters<typeof objectFilesIn>[0] & Parameters<typeof blockFilesIn>[0], 'files'> &

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type EventStore, readStore } from '@hsmlab/event-store'
-import { type CallResult, type LiveState, LOG_EVENT_LIMITS, type LogName, type LogOwner } from '@hsmlab/protocol/local'
+import { type CallResult, type LiveState, LOG_EVENT_LIMITS, type LogName, type LogOwner } from '@hsmlab/operator-api'
 
 /** The log of a service of the Region. */
 export type StateLogSource = Readonly<{

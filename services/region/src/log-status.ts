@@ -1,6 +1,6 @@
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { describeOpenFailure, logProblem, type StateLog } from '@hsmlab/event-store'
-import type { LogStatus } from '@hsmlab/protocol/local'
+import type { LogStatus } from '@hsmlab/operator-api'
 import type { StateLogSource } from './local-state-logs.ts'
 import type { Services } from './open-services.ts'
 

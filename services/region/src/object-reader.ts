@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { toBase64 } from '@hsmlab/event-sourcing'
-import type { ObjectReader } from '@hsmlab/protocol/local'
+import { toBase64 } from '@hsmlab/base'
+import type { ObjectReader } from '@hsmlab/operator-api'
 
 /** An event of this size fits in one line of the control socket. */
 const EVENT_BYTES_MAX = 256 * 1024

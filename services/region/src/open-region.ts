@@ -19,8 +19,18 @@ import { IAM } from '@hsmlab/aws-identity'
 import type { ServiceDefinition } from '@hsmlab/aws-kit'
 import { keyStoreStatus, KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import type { LogStorage } from '@hsmlab/event-store'
+import {
+  type AwsCallReader,
+  type CloudWatchReader,
+  type FileVerifier,
+  type FixtureMaker,
+  type LatestRefusals,
+  latestRefusals,
+  type LogOwner,
+  type ObjectReader,
+} from '@hsmlab/operator-api'
 import {
   type ByteFiles,
   type DueWork,
@@ -33,16 +43,6 @@ import {
   type MetricSource,
   type Strictness,
 } from '@hsmlab/ports'
-import {
-  type AwsCallReader,
-  type CloudWatchReader,
-  type FileVerifier,
-  type FixtureMaker,
-  latestRefusals,
-  type LatestRefusals,
-  type LogOwner,
-  type ObjectReader,
-} from '@hsmlab/protocol/local'
 import { type AwsPrograms, awsPrograms } from './aws-programs.ts'
 import { clusterGroups } from './cluster-groups.ts'
 import { withClusterRules } from './cluster-rules.ts'

@@ -8,7 +8,7 @@ import {
   type ServiceEnv,
   type ServiceLog,
 } from '@hsmlab/aws-kit'
-import { invariant, type Tagged } from '@hsmlab/event-sourcing'
+import { invariant, type Tagged } from '@hsmlab/base'
 import type { LogStorage, OpenFailure, RecordUnreadable } from '@hsmlab/event-store'
 import { ANY_SERVICES, type AnyService } from './services.ts'
 

@@ -1,7 +1,7 @@
 import { AUTHORIZATION, type JsonResponse, memoryCloudhsm } from '@hsmlab/aws-cloudhsm/testing'
 import { openSessions } from '@hsmlab/aws-front'
+import type { Json } from '@hsmlab/base'
 import type { LabOptions } from '@hsmlab/controller/lab'
-import type { Json } from '@hsmlab/event-sourcing'
 import { type EndpointEnv, regionEndpoint } from '../src/endpoint.ts'
 import { controllerSide } from '../src/index.ts'
 import { scriptedAudit } from './scripted-audit.ts'

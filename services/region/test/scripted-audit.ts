@@ -7,7 +7,7 @@ import {
   chainAuditRecord,
   emptyAuditHead,
 } from '@hsmlab/domain/hsm'
-import type { AuditReader } from '@hsmlab/protocol/local'
+import type { AuditReader } from '@hsmlab/operator-api'
 
 type ScriptedRecord = Pick<AuditRecord, 'opcode'> & Partial<AuditRecord> & Readonly<{ timeMicros: number }>
 

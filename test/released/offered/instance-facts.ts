@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { KMS } from '@aws-sdk/client-kms'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { NODE } from '@hsmlab/ports/programs'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { agreement } from '../../support/cluster.ts'
 import { ADMIN, bin, exportsOf, type Instance, type Owner, startInstance, USER1 } from '../../support/instance.ts'
 import { type CommandResult, run } from '../../support/run.ts'

@@ -1,4 +1,4 @@
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
 import { fact, type Facts } from './facts.ts'
 
 /** In the keys of an object, these are values and not the names of members. */

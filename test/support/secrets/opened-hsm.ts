@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelStorage } from '@hsmlab/adapter-leveldb'
 import { opensslEngine } from '@hsmlab/adapter-node'
+import { canonicalJson, utf8Bytes } from '@hsmlab/base'
 import { inspectLog, payloadOf } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
 import { decodeKeyMaterial, type KeyMaterial, openMaskedObject } from '@hsmlab/crypto'
 import { blankHsm, decodeHsmFact, evolveHsm, type HsmIdentity, type HsmState, type KeyRecord } from '@hsmlab/domain/hsm'
-import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 
 /** The internal secrets of a stopped HSM, decrypted with its device key. */
 export type OpenedHsm = Readonly<{

@@ -1,8 +1,7 @@
+import { awsCommand, isoTime } from '@hsmlab/base'
 import type { ControllerRefusal } from '@hsmlab/controller'
 import type { HsmReference, Subnet } from '@hsmlab/domain/cluster'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
-import { isoTime } from '@hsmlab/event-sourcing'
-import { awsCommand } from '@hsmlab/user-files'
 
 const invalid = (message: string): AwsError => awsError('CloudHsmInvalidRequestException', message)
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { Json } from '@hsmlab/event-sourcing'
+import type { Json } from '@hsmlab/base'
 import {
   memoryCloudhsm,
   clusterIn,

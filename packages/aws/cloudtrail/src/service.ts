@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type RateLimit, refuse, type Service, service, withRates, withRule } from '@hsmlab/aws-front'
-import { DAY_MICROS, fromBase64 } from '@hsmlab/event-sourcing'
+import { DAY_MICROS, fromBase64 } from '@hsmlab/base'
 import type { CloudTrail } from './cloudtrail.ts'
 import { signingKeyOf } from './delivery/signing-keys.ts'
 import { lookupEvents } from './events/lookup-events.ts'

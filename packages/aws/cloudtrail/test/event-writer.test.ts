@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 import { memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import { eventWriter } from '../src/events/event-writer.ts'
 

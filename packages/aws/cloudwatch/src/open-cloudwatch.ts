@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { service, type ServiceModel } from '@hsmlab/aws-front'
 import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
-import { coalesced, mutex } from '@hsmlab/event-sourcing'
+import { coalesced, mutex } from '@hsmlab/base'
 import { alarmRows } from './alarms/alarm-rows.ts'
 import { describeRows } from './alarms/describe-rows.ts'
 import { evaluateAlarms } from './alarms/evaluate-alarms.ts'

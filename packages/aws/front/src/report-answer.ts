@@ -1,5 +1,5 @@
+import { awsProgramName, type NewRefusal, OWN_USER_AGENT } from '@hsmlab/operator-api'
 import type { CallDescription, CallDetails, CallError, CallWatch, HttpHead, WatchedCall } from '@hsmlab/ports'
-import { awsProgramName, type NewRefusal, OWN_USER_AGENT } from '@hsmlab/protocol/local'
 import type { AwsError } from './aws-error.ts'
 import type { Input } from './protocols/protocol.ts'
 import { callerOf, type MayReportRefusals, refusalOf, type RefusedCall } from './report-refusal.ts'

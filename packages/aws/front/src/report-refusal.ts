@@ -1,5 +1,5 @@
+import { awsProgramName, errorKindOf, type NewRefusal } from '@hsmlab/operator-api'
 import { partitionOf } from '@hsmlab/policy'
-import { awsProgramName, errorKindOf, type NewRefusal } from '@hsmlab/protocol/local'
 import { ANONYMOUS, type Caller } from './access/access.ts'
 import { identityArn } from './access/identity.ts'
 import { type AwsError, awsError } from './aws-error.ts'

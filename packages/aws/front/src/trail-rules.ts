@@ -1,5 +1,5 @@
+import type { Json } from '@hsmlab/base'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import type { Json } from '@hsmlab/event-sourcing'
 import type { Ask } from './access/access.ts'
 import type { Input } from './protocols/protocol.ts'
 

@@ -1,4 +1,4 @@
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
 import { type AwsError, awsError } from './aws-error.ts'
 import type { Input } from './protocols/protocol.ts'
 import type { ServiceModel } from './service-model.ts'

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '@hsmlab/event-sourcing'
+import { canonicalJson, type Json } from '@hsmlab/base'
 
 /** Plain values as canonical JSON. Members without a value are left out. */
 export const canonicalText = (whole: object): string => canonicalJson(JSON.parse(JSON.stringify(whole)) as Json)

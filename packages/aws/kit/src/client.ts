@@ -1,5 +1,5 @@
 import type { Call, CallService, Input, Outcome } from '@hsmlab/aws-front'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import type { Operations as KmsOperations } from './kms/model.ts'
 
 type Shapes = Readonly<Record<string, Readonly<{ input: Input; output: unknown }>>>

@@ -1,4 +1,4 @@
-import { Base64Codec, fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 
 /** Encodes an opaque token. It is not encrypted or signed, because permissions are checked on every call. */
 export const encodeToken = (text: string): string => toBase64(utf8Bytes(text))

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import type { TestFn } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Fact, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
+import type { Fact } from '@hsmlab/event-sourcing'
 import { foldOf, type LogDefinition } from '../src/frame/definition.ts'
 
 /**

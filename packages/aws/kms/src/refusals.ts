@@ -1,6 +1,6 @@
 import { type Refusal, refuse, refuseBecause } from '@hsmlab/aws-front'
+import { awsCommand } from '@hsmlab/base'
 import { parseArn } from '@hsmlab/policy'
-import { awsCommand } from '@hsmlab/user-files'
 
 /** Codes and messages follow the AWS KMS API Reference and the AWS Emulator Evaluation Suite (see `test/aws-suite`). */
 

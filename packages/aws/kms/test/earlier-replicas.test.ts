@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { materialImported } from '../src/keys/imported-materials.ts'
 import { keyStateOf } from '../src/keys/key-state.ts'
 import { kmsEndingBy } from '../src/state/endings.ts'

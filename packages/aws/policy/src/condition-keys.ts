@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { KEYS_WITH_VALUE, KEYS_WITHOUT_VALUE } from './key-table.ts'
 import type { Conditions } from './conditions.ts'
 

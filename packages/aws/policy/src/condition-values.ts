@@ -1,5 +1,5 @@
 import ipaddr from 'ipaddr.js'
-import { Base64Codec, dayNumber } from '@hsmlab/event-sourcing'
+import { Base64Codec, dayNumber } from '@hsmlab/base'
 
 /** A type of condition value, such as a date, and its parser. */
 export type ValueKind<A> = Readonly<{

@@ -1,4 +1,4 @@
-import { awsCommand } from '@hsmlab/user-files'
+import { awsCommand } from '@hsmlab/base'
 import { parseArn } from './arn.ts'
 import {
   applies,

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { closest, isObject } from '@hsmlab/event-sourcing'
+import { closest, isObject } from '@hsmlab/base'
 
 /** Codecs for JSON files that users write. An error has its path in the document and the expected value. */
 

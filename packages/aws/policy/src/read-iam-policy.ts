@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { isObject, parseJson } from '@hsmlab/base'
 import { parseArn, PARTITIONS } from './arn.ts'
 import { type Policy, PolicyCodec } from './policy.ts'
 import type { PrincipalName } from './principal.ts'

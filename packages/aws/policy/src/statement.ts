@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { keyProblem } from './condition-keys.ts'
 import { bareOperator, expectedFormatOf, type Conditions, isOperator, OPERATOR_NAMES } from './conditions.ts'
 import { members, oneOrMore, optional, table, text } from './document.ts'

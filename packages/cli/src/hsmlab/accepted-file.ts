@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedBytes } from '@hsmlab/adapter-node/local'
 import { type Acceptance, readAccepted } from '@hsmlab/audit'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { problemText } from '@hsmlab/user-files'
 
 const PROBLEMS_MAX = 10

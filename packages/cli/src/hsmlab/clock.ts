@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { spanText } from '@hsmlab/audit'
-import { isoTime } from '@hsmlab/event-sourcing'
-import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
+import { isoTime } from '@hsmlab/base'
+import type { RegionTime, WorkDone } from '@hsmlab/operator-api'
 import type { ConfirmLosses } from './confirm-losses.ts'
 import { EXIT, type Outcome, commandResult } from './outcome.ts'
 

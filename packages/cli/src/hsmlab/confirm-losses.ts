@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Loss, lossesOrUnchecked, lossText, type Problem } from '@hsmlab/protocol/local'
+import { type Loss, lossesOrUnchecked, lossText, type Problem } from '@hsmlab/operator-api'
 import { verbatim } from './colour.ts'
 import type { Context } from './program/context.ts'
 

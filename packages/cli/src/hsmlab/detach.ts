@@ -13,9 +13,9 @@ import {
   readInstanceFile,
   systemReason,
 } from '@hsmlab/adapter-node/local'
-import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
+import { decodeJson, unlessThrown } from '@hsmlab/base'
 import { dataFolderProblem, unusableFolder } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { StartSummary } from './start-text.ts'
 import { startedOn } from './started-on.ts'
 

@@ -1,5 +1,5 @@
+import { shellWord } from '@hsmlab/base'
 import { PROFILE_VARIABLES, type Variable } from '@hsmlab/instance'
-import { shellWord } from '@hsmlab/user-files'
 
 /** An unquoted `eval $(hsmlab env)` joins the lines. `export` tolerates that. `unset` does not, so it comes first, with a semicolon. */
 const shell = ({ name, value }: Variable): string =>

@@ -14,7 +14,7 @@ import {
   type Warn,
   withBoundProfile,
 } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { type EnvFormat, envText } from './env-format.ts'
 import { CHANGED, FORMER_VALUES } from './former-values.ts'
 import { type Outcome, exactResult } from './outcome.ts'

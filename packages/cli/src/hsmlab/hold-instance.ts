@@ -1,7 +1,7 @@
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
 import { byName, kitVariables, type Loan, type Routing } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { EXIT, type ExitCode } from './outcome.ts'
 import type { Context } from './program/context.ts'
 

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
-import { isoTime } from '@hsmlab/event-sourcing'
-import { shellWord } from '@hsmlab/user-files'
+import { isoTime, shellWord } from '@hsmlab/base'
 import { type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
 

@@ -1,5 +1,5 @@
 import { addressText, type RemoteInstance } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** Thrown when a command needs a local data folder, but the user selected a remote instance. */
 export class FolderNeeded extends Error implements Problem {

@@ -9,7 +9,7 @@ import {
   watchCrashes,
 } from '@hsmlab/instance'
 import { type JoinedService, type JoinOptions, startJoined } from '@hsmlab/instance/join'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 type JoinRequest = Pick<
   JoinOptions,

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
-import { metricsText } from '@hsmlab/protocol/local'
+import { metricsText } from '@hsmlab/operator-api'
 import { type Outcome, exactResult } from './outcome.ts'
 
 /** Implements `hsmlab metrics`: prints the metrics of all services in Prometheus's text format. */

@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { type Environment, instancePaths, NOT_RUNNING } from '@hsmlab/adapter-node/local'
-import { closest } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+import { closest, visible } from '@hsmlab/base'
+import type { Problem } from '@hsmlab/operator-api'
 import { ownShell } from './own-shell.ts'
 import { typedPath } from './start/typed-paths.ts'
 

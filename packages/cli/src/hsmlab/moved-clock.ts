@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { clockNotes, lossesInRegion, lossTexts, instanceClock } from '@hsmlab/audit'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { EXIT, lazyResult, type Outcome } from './outcome.ts'
 
 /** `notes` say that the Region's clock was moved, or that it is unknown. `json` is the same fact for `--json`. */

@@ -9,7 +9,7 @@ import {
   system,
   withControl,
 } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { type Outcome, commandResult } from './outcome.ts'
 
 const openInBrowser = async (url: string): Promise<boolean> => {

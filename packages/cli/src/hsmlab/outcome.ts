@@ -1,5 +1,5 @@
 import { type Either, map } from 'fp-ts/lib/Either.js'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** The exit codes of `hsmlab`. Its help lists them. */
 export const EXIT = {

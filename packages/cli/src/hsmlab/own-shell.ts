@@ -1,6 +1,6 @@
 import { isAbsolute } from 'node:path'
 import { type Environment, system } from '@hsmlab/adapter-node/local'
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord } from '@hsmlab/base'
 
 /** The syntax for commands that the user pastes into a shell. */
 export type Shell = Readonly<{

@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import type { HsmlabIo } from './program/context.ts'
 
 export type ProgressBar = Readonly<{

@@ -10,7 +10,7 @@ import {
   type RepairReport,
   startCommand,
 } from '@hsmlab/instance'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 

@@ -13,8 +13,8 @@ import {
   type Warn,
 } from '@hsmlab/instance'
 import { readStrictMode } from '@hsmlab/instance/facts'
+import type { Problem } from '@hsmlab/operator-api'
 import { defaultRulesOff, rulesOffText } from '@hsmlab/ports'
-import type { Problem } from '@hsmlab/protocol/local'
 
 /** These codes are apart from those of most commands. From 125 on, they are those of `env` and `docker run`. */
 export const RUN_EXIT = {

@@ -1,4 +1,4 @@
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { verbatim } from './colour.ts'
 import { CELL_MARK, COLUMN_GAP, TABLE_MARK, TITLES_MARK } from './layout/fit-table.ts'
 import { widthOf, wrapLine } from './layout/wrap-line.ts'

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
-import type { Base64 } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Base64 } from '@hsmlab/base'
+import type { Problem } from '@hsmlab/operator-api'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 
 /** Each call transfers at most one block. */

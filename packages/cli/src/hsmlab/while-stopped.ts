@@ -8,9 +8,9 @@ import {
   systemReason,
   takePidFile,
 } from '@hsmlab/adapter-node/local'
+import { shellWord } from '@hsmlab/base'
 import { isDataFolder, isOfContainers, PID_FILE, startCommand } from '@hsmlab/instance'
-import { CONTROL_METHODS, localClient, type Problem } from '@hsmlab/protocol/local'
-import { shellWord } from '@hsmlab/user-files'
+import { CONTROL_METHODS, localClient, type Problem } from '@hsmlab/operator-api'
 import { down } from './down.ts'
 import type { Outcome } from './outcome.ts'
 

@@ -1,6 +1,6 @@
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { ExplainedSearch } from '@hsmlab/audit'
-import type { EmptySearch } from '@hsmlab/protocol/local'
+import type { EmptySearch } from '@hsmlab/operator-api'
 
 /** The time that a program gets to create the key that it did not find, before `--follow` prints its search. */
 const SETTLE_MILLIS = 3000

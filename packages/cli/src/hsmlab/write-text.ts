@@ -1,6 +1,5 @@
 import type { Writable } from 'node:stream'
-import { parseJson } from '@hsmlab/event-sourcing'
-import { visibleJson, visibleLines } from '@hsmlab/user-files'
+import { parseJson, visibleJson, visibleLines } from '@hsmlab/base'
 import { withRealCodes } from './colour.ts'
 import { fitText } from './layout/fit-text.ts'
 import { LINE_WIDTH } from './table.ts'

@@ -1,5 +1,5 @@
 import test, { type ExecutionContext } from 'ava'
-import type { ActiveFault, InstanceStatus } from '@hsmlab/protocol/local'
+import type { ActiveFault, InstanceStatus } from '@hsmlab/operator-api'
 import { controlledBy, KILLED } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 

@@ -1,6 +1,6 @@
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { otherFolderText } from '../../src/hsmlab/missing-folder.ts'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlabProgram } from '../support/index.ts'

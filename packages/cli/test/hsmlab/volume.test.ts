@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 

@@ -1,4 +1,5 @@
 import { type KeyObject, sign } from 'node:crypto'
+import { toBase64 } from '@hsmlab/base'
 import {
   type AuditHead,
   auditHeadStatement,
@@ -8,8 +9,8 @@ import {
   emptyAuditHead,
 } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
-import type { InstanceStatus, SignedAuditHead } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 
 export const first = 'hsm-aaaaaaaaaaa' as HsmId
 export const second = 'hsm-bbbbbbbbbbb' as HsmId

@@ -2,22 +2,22 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { announce, listenFor, temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import {
   type ActiveFault,
   type ClusterLogins,
   CONTROL_METHODS,
   type ControlMethods,
+  type InstanceStatus,
   type LocalHandlers,
   type Metric,
-  type InstanceStatus,
   type RecordedCall,
   serveLocal,
-  type SignedAuditHead,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 
 /** The answers of a fake instance, and the requests that it got. */
 export type ServerState = {

@@ -1,7 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
+import type { Json } from '@hsmlab/base'
 import type { ClusterId } from '@hsmlab/domain'
-import type { Json } from '@hsmlab/event-sourcing'
-import type { ClientMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { ClientMethods, LocalClient } from '@hsmlab/operator-api'
 import type { CliArguments, CommandSyntax } from '../syntax/syntax.ts'
 
 /** The member `data` of the output: the result, or the reason of the failure. */

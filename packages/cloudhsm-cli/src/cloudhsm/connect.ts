@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { clientOn, type Environment } from '@hsmlab/adapter-node/local'
-import { CLIENT_METHODS, type ClientMethods, type LocalClient, type LocalError } from '@hsmlab/protocol/local'
+import { CLIENT_METHODS, type ClientMethods, type LocalClient, type LocalError } from '@hsmlab/operator-api'
 import { dialProxy } from './dial-proxy.ts'
 
 /** Connects to hsmlab, and sends the settings. `isSingle` is true if the process exits after one command. */

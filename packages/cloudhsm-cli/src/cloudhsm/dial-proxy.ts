@@ -17,7 +17,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { ClientConfiguration, type ConfiguredCluster, HOSTNAME_PLACEHOLDER } from '@hsmlab/client'
 import { eniAddress } from '@hsmlab/domain'
-import type { LocalError } from '@hsmlab/protocol/local'
+import type { LocalError } from '@hsmlab/operator-api'
 import { addressRules, type AddressRules, isSimulated, listenerOf, mayBeHsm } from '../simulated-address.ts'
 import {
   configuredTools,

@@ -4,7 +4,7 @@ import { createHash, type Hash } from 'node:crypto'
 import { pipeline } from 'node:stream/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { tryFile, withHome } from '@hsmlab/adapter-node/local'
-import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64 } from '@hsmlab/base'
 import type { CliArguments } from '../syntax/syntax.ts'
 import { textOf } from '../syntax/given.ts'
 

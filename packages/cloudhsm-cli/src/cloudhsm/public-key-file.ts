@@ -1,7 +1,7 @@
 import { createPublicKey } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { readPemFile } from '@hsmlab/adapter-node/local'
-import { type Base64, toBase64 } from '@hsmlab/event-sourcing'
+import { type Base64, toBase64 } from '@hsmlab/base'
 
 /** The SubjectPublicKeyInfo of an RSA key in a PEM or DER file. The file may hold the private key, as with OpenSSL. */
 export const readPublicKey = async (path: string): Promise<E.Either<string, Base64>> => {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { LOCAL_ERROR, type LocalClient, type LocalError, type LocalMethods } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type LocalClient, type LocalError, type LocalMethods } from '@hsmlab/operator-api'
 
 /** A client that connects at its first call, and again after the connection was lost. `onLost` reports a loss during a call. */
 export const reconnecting = <Methods extends LocalMethods>(

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ClusterId, ClusterIdCodec } from '@hsmlab/domain'
+import type { ClientMethods, LocalClient } from '@hsmlab/operator-api'
 import { ruleNote } from '@hsmlab/ports'
-import type { ClientMethods, LocalClient } from '@hsmlab/protocol/local'
 import type { CliCommand, CliLogin, CommandContext, CommandResult } from './command.ts'
 import type { CliArguments } from '../syntax/syntax.ts'
 import { decodedOf, textOf, textsOf } from '../syntax/given.ts'

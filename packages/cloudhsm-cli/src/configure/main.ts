@@ -19,8 +19,8 @@ import {
   readClientConfiguration,
   type ReadConfiguration,
 } from '@hsmlab/client'
+import { CLIENT_METHODS, type InstanceFile } from '@hsmlab/operator-api'
 import { ruleNote } from '@hsmlab/ports'
-import { CLIENT_METHODS, type InstanceFile } from '@hsmlab/protocol/local'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
 import { type ClientHome, clientHome, whyNoOpenssl } from '../client-home.ts'
 import { addressRules, listenerOf } from '../simulated-address.ts'

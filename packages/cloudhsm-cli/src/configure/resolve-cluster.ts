@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { type ClusterId, ClusterIdCodec } from '@hsmlab/domain'
 import { type AwsEndpoint, postSigned } from '@hsmlab/adapter-node/aws'
-import { struct } from '@hsmlab/event-sourcing'
 
 /** The fields of a DescribeClusters response that a client configuration needs. */
 export type ResolvedCluster = Readonly<{ hsmType: string; addresses: ReadonlyArray<string> }>

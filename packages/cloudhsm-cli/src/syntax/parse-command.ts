@@ -1,5 +1,5 @@
 import { Command, CommanderError, Option } from 'commander'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { commandHelp, commandUsage, groupsOf, groupSyntax, optionSyntax } from './help.ts'
 import type { CliArguments, CliOption, CommandSyntax, ParseResult, HelpOrError } from './syntax.ts'
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { readPublicKey } from '../../src/cloudhsm/public-key-file.ts'
 
 const read = async (saved: string | Uint8Array): Promise<string> => {

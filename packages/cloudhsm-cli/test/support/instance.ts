@@ -5,8 +5,8 @@ import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { listenOnUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import { serveApplication } from '@hsmlab/client'
+import type { LocalConnection, LocalPeer } from '@hsmlab/operator-api'
 import type { Strictness } from '@hsmlab/ports'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { type MemoryCluster, memoryCluster } from './memory-application.ts'
 
 export const temporaryFolder = (t: ExecutionContext): string => {

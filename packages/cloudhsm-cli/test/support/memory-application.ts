@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, toBase64, utf8Text } from '@hsmlab/base'
 import type { ClusterId, HsmId, KeyHandle, Username } from '@hsmlab/domain'
 import type { KeyChange, KeyTemplate, ObjectAttributes } from '@hsmlab/domain/hsm'
-import { type Base64, toBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { Application, ClusterClient, ClusterKey, ClusterUser } from '@hsmlab/client'
 import type { CkrName, Rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, KeyFilter, KeyView, Role } from '@hsmlab/protocol'

@@ -1,4 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
+import type { Base64 } from '@hsmlab/base'
 import type {
   CertificateChanges,
   CertificateTemplate,
@@ -11,10 +12,9 @@ import type {
   MtlsPolicy,
 } from '@hsmlab/domain/hsm'
 import type { HsmId, KeyHandle, Username } from '@hsmlab/domain'
-import type { Base64 } from '@hsmlab/event-sourcing'
+import type { HsmTraffic } from '@hsmlab/operator-api'
 import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import type { ClientCredentials, ProgramIdentity, Strictness } from '@hsmlab/ports'
-import type { HsmTraffic } from '@hsmlab/protocol/local'
 import type {
   ListenerIdentity,
   HsmInfo,

@@ -6,7 +6,7 @@
  * been restored meanwhile. From then on, the version of a membership only increases, whether the controller or an HSM reports it.
  */
 import * as E from 'fp-ts/lib/Either.js'
-import { decodeJson, fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { decodeJson, fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
 import {
   type HasClock,

@@ -1,5 +1,5 @@
 import type * as t from 'io-ts'
-import { canonicalJson, decodeJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { canonicalJson, decodeJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/base'
 
 /** Decodes JSON bytes, or returns `undefined` if they do not match the codec. An empty body counts as `{}`. */
 export const readBytes = <A>(codec: t.Type<A, unknown>, bytes: Uint8Array): A | undefined => {

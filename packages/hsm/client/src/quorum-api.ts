@@ -1,8 +1,8 @@
+import type { Base64 } from '@hsmlab/base'
 import type { AdminService, QuorumService, TokenTimeouts } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
-import type { Base64 } from '@hsmlab/event-sourcing'
+import type { LocalToken } from '@hsmlab/operator-api'
 import type { ApprovalSignature } from '@hsmlab/protocol'
-import type { LocalToken } from '@hsmlab/protocol/local'
 import type { Consensus, ClientResult } from './api.ts'
 
 /** An HSM's challenge and the user's signature over it. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { closest, isObject } from '@hsmlab/event-sourcing'
+import { closest, isObject } from '@hsmlab/base'
 import type { FileProblem } from '@hsmlab/user-files'
 import { type JsonFile, misfitOf, readJson } from '@hsmlab/user-files/json'
 import { ClientConfiguration, HSM_PORT, SETTINGS } from './configuration.ts'

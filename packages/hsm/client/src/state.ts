@@ -1,7 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
+import type { Base64 } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
 import type { Stamp, Username } from '@hsmlab/domain'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type {
   Datagrams,

@@ -1,4 +1,4 @@
-import { joinedTraffic, type ProxyTraffic } from '@hsmlab/protocol/local'
+import { joinedTraffic, type ProxyTraffic } from '@hsmlab/operator-api'
 import type { ClusterClient } from './api.ts'
 
 /** Sums the traffic of several clients. Clients with different settings may connect to the same HSM. */

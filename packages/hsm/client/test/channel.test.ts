@@ -1,9 +1,9 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { KeyHandle } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { accept, refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 

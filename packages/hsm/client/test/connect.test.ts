@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { CLUSTER_ID, scriptedCluster } from './scripted/scripted-cluster.ts'
 
 test('one address is enough to discover all HSMs of the cluster', async (t) => {

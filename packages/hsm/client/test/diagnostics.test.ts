@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { rejection } from '@hsmlab/pkcs11'
 import { type ClientFiles, LENIENT, subject } from '@hsmlab/ports'
 import { OPERATION, subjects } from '@hsmlab/protocol'

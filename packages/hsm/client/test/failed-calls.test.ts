@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Application, ClientResult } from '../src/api.ts'
 import { BYTES, keyRecord, MECHANISM, outcome } from './scripted/scripts.ts'
 import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/base'
 import { quickEngine } from '@hsmlab/crypto/testing'
-import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { sleep, subject } from '@hsmlab/ports'
 import { memoryBus, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type Membership, type SignedMembership, subjects, trustAnchorStatement } from '@hsmlab/protocol'

@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import { quickEngine } from '@hsmlab/crypto/testing'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { verifyHello } from '../src/trust/verify-hello.ts'
 import { verifyMembership } from '../src/trust/verify-membership.ts'

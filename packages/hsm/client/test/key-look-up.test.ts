@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { refuse } from './scripted/scripted-api.ts'
 import { clusterWithKey, signWith } from './scripted/with-key.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { utf8Bytes } from '@hsmlab/base'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { UseCounter } from '../src/use-counter.ts'
 import { accept, refuse } from './scripted/scripted-api.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { Application } from '../src/api.ts'
 import { CALLS_IN_FRAME_MAX } from '../src/limits.ts'

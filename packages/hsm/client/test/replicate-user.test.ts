@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { ClusterId, Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { STRICT } from '@hsmlab/ports'
 import { applicationsOf } from '../src/socket/client-socket.ts'
 import { replicateHandlers } from '../src/socket/replicate-handlers.ts'

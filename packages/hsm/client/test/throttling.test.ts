@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 import { refuse, type ScriptedHsm } from './scripted/scripted-api.ts'
 import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { binMillis, type HsmTraffic, latencyBin } from '@hsmlab/protocol/local'
+import { binMillis, type HsmTraffic, latencyBin } from '@hsmlab/operator-api'
 import { refuse } from './scripted/scripted-api.ts'
 import { clusterWithKey, signWith } from './scripted/with-key.ts'
 

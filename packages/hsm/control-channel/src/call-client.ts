@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+import { utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { LOCAL_ERROR, type LocalClient, localClient, type LocalError, type LocalMethods } from '@hsmlab/operator-api'
 import {
   type HasBus,
   type HasClock,
@@ -12,7 +13,6 @@ import {
   subject,
 } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { LOCAL_ERROR, type LocalClient, localClient, type LocalError, type LocalMethods } from '@hsmlab/protocol/local'
 import {
   CALL,
   type CallFrame,

@@ -1,5 +1,6 @@
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
+import type { LocalConnection, LocalPeer } from '@hsmlab/operator-api'
 import {
   dropCounter,
   type HasBus,
@@ -11,7 +12,6 @@ import {
   type Unsubscribe,
 } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import {
   type CallFrame,
   callPrologue,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
-import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKR } from '@hsmlab/pkcs11'
 import {
   dropCounter,

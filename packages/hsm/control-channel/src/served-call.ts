@@ -1,7 +1,7 @@
 import { concatBytes } from '@noble/hashes/utils.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
+import type { LocalConnection, LocalPeer } from '@hsmlab/operator-api'
 import { type Clock, inTime } from '@hsmlab/ports'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { HOLD_MILLIS } from './call-frames.ts'
 
 /** Well below the bus's message size limit. */

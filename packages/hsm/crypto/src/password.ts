@@ -1,4 +1,4 @@
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { Primitives } from './engine.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 type Members<Required extends t.Props, Optional extends t.Props> = t.TypeOf<t.TypeC<Required>> & {
   [Name in keyof Optional]?: t.TypeOf<Optional[Name]> | undefined

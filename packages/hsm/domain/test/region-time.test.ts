@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { decodeControlFact, emptyControlPlane, encodeControlFact, evolveControl } from '../src/cluster/index.ts'
 
 const LINE = '{"at":1,"data":{"aheadMicros":691200000000},"type":"TimeMoved","version":1}'

@@ -1,8 +1,8 @@
 /** Describes PKCS#11 calls for the list of calls. Of a call's arguments, it reads only handles, types, flags, labels and ids. */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, utf8Text } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import { CKA, CKM, nameOf, type Rejection } from '@hsmlab/pkcs11'
 import type { CallDescription, CallError } from '@hsmlab/ports'
 import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'

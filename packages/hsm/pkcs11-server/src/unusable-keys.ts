@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Pkcs11Function } from '@hsmlab/operator-api'
 import { CKA } from '@hsmlab/pkcs11'
-import type { Pkcs11Function } from '@hsmlab/protocol/local'
 import type { Attribute, AttributeRoom } from './attribute.ts'
 import type { CallResult } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'

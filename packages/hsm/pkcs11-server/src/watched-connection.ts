@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/operator-api'
 import { type CkrName, type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import {
   type CallDetails,
@@ -8,7 +9,6 @@ import {
   type Strike,
   type WatchedCall,
 } from '@hsmlab/ports'
-import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/protocol/local'
 import { type CallResult, type Reply, whenDone } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'
 import { callErrorOf, describeAnswer, describeCall } from './describe-call.ts'

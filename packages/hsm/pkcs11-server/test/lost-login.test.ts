@@ -1,6 +1,6 @@
 import test from 'ava'
+import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/operator-api'
 import { CKM, CKU } from '@hsmlab/pkcs11'
-import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/protocol/local'
 import type { Reply } from '../src/call-result.ts'
 import {
   code,

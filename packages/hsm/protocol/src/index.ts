@@ -117,3 +117,6 @@ export { type PeerLink, onReply, startRound } from './peer/anti-entropy.ts'
 export { answer } from './peer/answer.ts'
 
 export { PEER_MESSAGE_SIZE_MAX, PEER_NONCE_SIZE } from './peer/envelope.ts'
+export { type AuditDamage, auditDamageText, AuditGap, auditGapText, AuditRepair } from './log/audit-repair.ts'
+export { SignedAuditHead } from './log/signed-audit-head.ts'
+export { readParameter, writeParameter } from './session/mechanism-parameter.ts'

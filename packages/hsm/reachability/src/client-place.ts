@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { CLUSTER_GROUP, type ClientPlace, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
-import { struct } from '@hsmlab/event-sourcing'
 
 const MaybeText = t.union([t.string, t.undefined])
 

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { canonicalJson, decodeJson, fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import { canonicalJson, decodeJson, fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import {
   dropCounter,
   type HasBus,

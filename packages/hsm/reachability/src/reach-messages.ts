@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import { Base64Codec, struct, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { Base64Codec, struct, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { ClientPlaceCodec } from './client-place.ts'
 
 /** An HSM that a client reaches, with the address of its network interface. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type HasBus, type HasClock, type HasCryptoEngine, longPolls, subject, type Unsubscribe } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { ReachableHsms, type ReachableHsm, ReachAnswer, ReachQuestion, reachStatement } from './reach-messages.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { newNkeySeed } from '@hsmlab/adapter-nats'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
-import type { ServiceCredentials } from '@hsmlab/protocol/local'
+import type { ServiceCredentials } from '@hsmlab/operator-api'
 import { JOIN_PORT } from '../hosts/open-links.ts'
 import { COMPOSE_OPERATOR_HOST } from '../link/greet-operator.ts'
 import { nearestFirst, regionVariables } from '../processes/service-variables.ts'

@@ -13,7 +13,7 @@ import {
   writeCertificate,
   writeSecretFile,
 } from '@hsmlab/adapter-node/local'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand } from '@hsmlab/base'
 import { rightsOf } from '../bus-rights.ts'
 import { chooseZones, type DataOrigin } from '../data-folder/choose-zones.ts'
 import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { DEFAULT_HOME_REGION, homeZonesOf, listedZonesOf, regionProblem, zonesOf } from '@hsmlab/domain/cluster'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { homeRegionOf, storedZones } from './instance-folder.ts'
 
 export type RegionRequest = Readonly<{

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** Whether each service's volume in `backup` is the whole data folder, as with `HSMLAB_COMPOSE_DATA`. */
 export const isOfOneFolder = (backup: string): boolean =>

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { composeCommandOf, GIT_IGNORE, isOfContainers, runMarkerName } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { contentsOf, FOLDER_MARKER, namesIn, removeOwnFiles } from './own-files.ts'
 

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { systemClock } from '@hsmlab/adapter-node'
 import { fileSystemSpace } from '@hsmlab/adapter-node/local'
+import { bytesText, DISK_HINT, type DiskUsage, INODES_HINT, START_BYTES, START_INODES } from '@hsmlab/operator-api'
 import { type Clock, inTime } from '@hsmlab/ports'
-import { bytesText, DISK_HINT, type DiskUsage, INODES_HINT, START_BYTES, START_INODES } from '@hsmlab/protocol/local'
 
 const PAUSE_MILLIS_MIN = 5000
 /** The pause after a measurement grows with the number of files, so that polling a large folder costs no more than polling a small one. */

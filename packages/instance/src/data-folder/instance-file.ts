@@ -1,5 +1,5 @@
 import { type ListenAddress, listenAddressText } from '@hsmlab/adapter-node/local'
-import type { InstanceFile } from '@hsmlab/protocol/local'
+import type { InstanceFile } from '@hsmlab/operator-api'
 
 /** The addresses at which programs reach the instance in this process. */
 export const instanceFileOf = (

@@ -15,13 +15,13 @@ import {
   system,
   writeSecretFile,
 } from '@hsmlab/adapter-node/local'
+import { parseJson } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { DEFAULT_HOME_REGION, homeZonesOf } from '@hsmlab/domain/cluster'
-import { parseJson } from '@hsmlab/event-sourcing'
 import { claimedHead } from '@hsmlab/event-store'
+import { LogsKept } from '@hsmlab/operator-api'
 import type { Random } from '@hsmlab/ports'
-import { LogsKept } from '@hsmlab/protocol/local'
 import { servicesIn } from '../services/index.ts'
 import { type KeyGenerationDeps, isOlderThanLogs, type Secrets, SecretsIn } from '../services/keys.ts'
 import { type Service, titleOf } from '../services/service.ts'

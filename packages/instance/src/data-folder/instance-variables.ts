@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
-import type { InstanceFile } from '@hsmlab/protocol/local'
+import type { InstanceFile } from '@hsmlab/operator-api'
 
 /** Name of the PKCS#11 module in a shared folder. */
 export const SHARED_MODULE = 'libhsmlab_pkcs11.so'

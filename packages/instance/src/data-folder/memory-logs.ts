@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type MemoryFolders, memoryFolders } from '@hsmlab/adapter-leveldb'
 import { instancePaths, systemReason } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { StoreFailure } from '@hsmlab/ports'
-import type { Problem } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 
 /** The logs of a temporary instance, whose data folder exists. */

@@ -1,6 +1,6 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { composeBackupAt } from '../data-folder/compose-backup.ts'
 import { isState } from '../data-folder/data-contents.ts'
 

@@ -1,5 +1,5 @@
 import type { AllActions, FindingsReport, KeyHistory, Action } from '@hsmlab/audit'
-import type { HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
+import type { HistoryMethods, ResultOf } from '@hsmlab/operator-api'
 
 /** The maximum length of one list. A key history has five such lists, and must fit into one line of the control socket. */
 const ITEMS_MAX = 250

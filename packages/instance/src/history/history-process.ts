@@ -2,7 +2,7 @@ import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { allActions, answerSigning, checkEvidence, clockLosses, faultLosses, findings, keyHistory } from '@hsmlab/audit'
-import { HISTORY_METHODS, type Problem } from '@hsmlab/protocol/local'
+import { HISTORY_METHODS, type Problem } from '@hsmlab/operator-api'
 import { boundedActions, boundedFindings, boundedHistory } from './bounded.ts'
 import { type HistoryCrash, type HistoryRequest, isUrgent } from './messages.ts'
 

@@ -1,4 +1,4 @@
-import type { HISTORY_METHODS } from '@hsmlab/protocol/local'
+import type { HISTORY_METHODS } from '@hsmlab/operator-api'
 
 /** The one message to the process that reads a history. The process prints the result, or `{ error }`, as JSON. */
 export type HistoryRequest = Readonly<{

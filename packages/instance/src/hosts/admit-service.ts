@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { type CallResult, LOCAL_ERROR } from '@hsmlab/protocol/local'
+import { type CallResult, LOCAL_ERROR } from '@hsmlab/operator-api'
 import type { Caller } from '../link/hub.ts'
 import { refusal } from '../link/refusal.ts'
 import { hashOf, issuedAt, proves } from '../link/roster.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemReason } from '@hsmlab/adapter-node/local'
+import type { CallResult, OperatorAddress, ServiceCredentials } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { CallResult, OperatorAddress, ServiceCredentials } from '@hsmlab/protocol/local'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import { credentialsOf, type ServiceSettings } from '../link/credentials.ts'
 import type { Links } from '../link/hub.ts'

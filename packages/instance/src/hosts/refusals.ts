@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isoTime } from '@hsmlab/event-sourcing'
-import type { LinkHello, LocalError } from '@hsmlab/protocol/local'
+import { isoTime } from '@hsmlab/base'
+import type { LinkHello, LocalError } from '@hsmlab/operator-api'
 import { type Refusal, refusal } from '../link/refusal.ts'
 import { hashOf, type Invitation, type Roster } from '../link/roster.ts'
 

@@ -4,14 +4,14 @@ import { dirname, join, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath } from '@hsmlab/adapter-leveldb'
 import { isSystemError, system, systemReason } from '@hsmlab/adapter-node/local'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import {
   FILE_PART_BYTES_MAX,
   type LinkMethods,
   type LocalClient,
   type LocalError,
   type ParamsOf,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { removeOwnFiles } from '../data-folder/own-files.ts'
 import { servicePaths } from '../link/credentials.ts'
 import type { Service } from '../services/service.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { OperatorAddress } from '@hsmlab/protocol/local'
+import type { OperatorAddress } from '@hsmlab/operator-api'
 import { addressText, readAddress } from '../addresses/join-address.ts'
 
 /** The content of a token from `hsmlab invite`: the operator's address and fingerprint, and the invitation's secret. */

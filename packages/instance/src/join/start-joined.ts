@@ -8,6 +8,7 @@ import {
   takePidFile,
   writeInstanceFile,
 } from '@hsmlab/adapter-node/local'
+import { shellWord } from '@hsmlab/base'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import {
   type CallResult,
@@ -16,8 +17,7 @@ import {
   type InstanceFile,
   type LocalError,
   type LocalHandlers,
-} from '@hsmlab/protocol/local'
-import { shellWord } from '@hsmlab/user-files'
+} from '@hsmlab/operator-api'
 import { addressText } from '../addresses/join-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../data-folder/instance-file.ts'

@@ -2,8 +2,8 @@ import { copyFile, mkdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { checkOutputs, namedPath, system, systemReason } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
-import type { Problem } from '@hsmlab/protocol/local'
 import { SHARED_MODULE } from '../data-folder/instance-variables.ts'
 
 /**

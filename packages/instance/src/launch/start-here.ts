@@ -13,6 +13,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
 import type { Iam } from '@hsmlab/aws-front'
+import { invariant } from '@hsmlab/base'
 import {
   DEFAULT_CONTROLLER_SETTINGS,
   REAL_TIME_CONTROLLER_SETTINGS,
@@ -21,9 +22,8 @@ import {
 } from '@hsmlab/controller'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { type ClientPlace, type ClusterMode, DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
-import { invariant } from '@hsmlab/event-sourcing'
+import type { Problem } from '@hsmlab/operator-api'
 import { inTime, type Leniency, type LogLevel } from '@hsmlab/ports'
-import type { Problem } from '@hsmlab/protocol/local'
 import { busRights } from '../bus-rights.ts'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import { chooseZones } from '../data-folder/choose-zones.ts'

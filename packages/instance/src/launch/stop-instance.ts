@@ -2,8 +2,8 @@ import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { isRunning, withControl } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { inTime } from '@hsmlab/ports'
-import type { Problem } from '@hsmlab/protocol/local'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 
 const POLL_MILLIS = 20

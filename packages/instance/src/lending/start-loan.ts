@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Loan } from '../private/borrow.ts'
 import type { Host, PrivateOptions } from '../private/host.ts'
 import { INSTANCE_ENDED } from '../private/pending-calls.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readServiceKeys, systemReason, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { ServiceCredentials } from '@hsmlab/protocol/local'
+import { ServiceCredentials } from '@hsmlab/operator-api'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import { type Service, titleOf } from '../services/service.ts'
 

@@ -10,7 +10,7 @@ import {
   type LocalHandlers,
   type OperatorAddress,
   serveLocal,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { addressText } from '../addresses/join-address.ts'
 
 /** The names of the streams on a link. Streams to a service's sockets use the socket's file name. */

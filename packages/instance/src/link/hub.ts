@@ -2,14 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { clientOver, type Link, listenForLinks } from '@hsmlab/adapter-node/link'
 import type { LinkState } from '@hsmlab/operator'
+import { LINK_METHODS, type LinkHello, type LinkMethods, type LocalClient, type LocalError } from '@hsmlab/operator-api'
 import { inTime } from '@hsmlab/ports'
-import {
-  LINK_METHODS,
-  type LinkHello,
-  type LinkMethods,
-  type LocalClient,
-  type LocalError,
-} from '@hsmlab/protocol/local'
 import { STREAMS } from './greet-operator.ts'
 import { type Refusal, refusal } from './refusal.ts'
 import type { Roster } from './roster.ts'

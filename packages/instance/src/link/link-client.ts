@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { clientOver } from '@hsmlab/adapter-node/link'
-import { LOCAL_ERROR, type LocalClient, type LocalMethods, serviceAway } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type LocalClient, type LocalMethods, serviceAway } from '@hsmlab/operator-api'
 import { STREAMS } from './greet-operator.ts'
 import type { Links } from './hub.ts'
 

@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { LocalError } from '@hsmlab/protocol/local'
+import { LocalError } from '@hsmlab/operator-api'
 
 /** `final`: `hsmlab join` exits. `temporary`: it starts the service again as soon as the operator accepts it. */
 const REFUSALS = {

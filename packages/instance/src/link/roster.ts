@@ -11,7 +11,7 @@ import {
   type ServiceKeysFailure,
   writeSecretFile,
 } from '@hsmlab/adapter-node/local'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /** A service on another host. `endpoint`: where it serves the AWS API, if it does. */
 const RosterEntry = struct({ title: t.string, secretHash: t.string, address: t.string }, { endpoint: t.string })

@@ -2,9 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { describeStartFailure, natsBus } from '@hsmlab/adapter-nats'
 import { systemClock } from '@hsmlab/adapter-node'
 import { prober } from '@hsmlab/faults'
+import type { NatsAccess } from '@hsmlab/operator-api'
 import { type Logger, subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 
 /**

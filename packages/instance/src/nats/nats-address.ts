@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
+import { decodeJson, unlessThrown } from '@hsmlab/base'
 
 /** The URL scheme of a NATS server, or of its monitoring page. */
 export type Scheme = 'nats' | 'http'

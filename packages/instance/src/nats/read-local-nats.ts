@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { NATS_SERVER_HINT, natsServerBinary } from '@hsmlab/adapter-nats/server'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { givenNatsFlags, LOCAL_NATS, type NatsOptions } from './nats-options.ts'
 
 /** The program that `--nats local` runs. */

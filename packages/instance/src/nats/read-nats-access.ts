@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type BusRights, checkNats, describeStartFailure } from '@hsmlab/adapter-nats'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
+import type { NatsAccess, Problem } from '@hsmlab/operator-api'
 import { type Address, ADDRESS_EXPECTED, type Scheme, splitAddress, withHiddenLogin } from './nats-address.ts'
 import { givenNatsFlags, LOCAL_NATS, type NatsOptions } from './nats-options.ts'
 import { type LocalNats, readLocalNats } from './read-local-nats.ts'

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemRandom } from '@hsmlab/adapter-node'
 import { readFileIfAny, type TlsIdentity, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { isToken, TOKEN_EXPECTED } from '@hsmlab/protocol/local'
+import { isToken, TOKEN_EXPECTED } from '@hsmlab/operator-api'
 import { type Ca, identityUnder, isHostName, keptCa } from '../services/kept-ca.ts'
 
 export type Environment = Readonly<Record<string, string | undefined>>

@@ -5,7 +5,7 @@ import {
   type LocalError,
   type LocalHandlers,
   type LocalMethods,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 type Result = E.Either<LocalError, unknown>
 type AnyHandler = (params: unknown, events?: EventSink<unknown>) => Promise<Result>

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { MEMORY_ENVIRONMENT, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { mutex, parseJson } from '@hsmlab/event-sourcing'
+import { mutex, parseJson } from '@hsmlab/base'
 import type { HistoryReader } from '@hsmlab/operator'
 import {
   type CallResult,
@@ -12,7 +12,7 @@ import {
   HISTORY_METHODS,
   LocalError,
   type LocalHandlers,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { bundledProgram } from '../bundled-program.ts'
 import { type HistoryCrash, type HistoryRequest, isUrgent } from '../history/messages.ts'
 

@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { findAbove, MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
-import { parseJson } from '@hsmlab/event-sourcing'
-import { type ControlMethods, keyTaskArguments, type LocalHandlers } from '@hsmlab/protocol/local'
+import { parseJson } from '@hsmlab/base'
+import { type ControlMethods, keyTaskArguments, type LocalHandlers } from '@hsmlab/operator-api'
 
 const TIMEOUT_MILLIS = 60_000
 

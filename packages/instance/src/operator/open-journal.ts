@@ -6,8 +6,8 @@ import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
 import { openOperatorLog, type StoredJournal, storedJournal } from '@hsmlab/operator'
+import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import { OPERATOR_LOG } from '@hsmlab/protocol/local'
 
 export type JournalOptions = Readonly<{
   root: string

@@ -24,7 +24,6 @@ import {
   startMonitor,
   withCompositionHints,
 } from '@hsmlab/operator'
-import type { Leniency, Logger, MetricSource } from '@hsmlab/ports'
 import {
   CONTROL_METHODS,
   type ControlMethods,
@@ -37,7 +36,8 @@ import {
   type ServiceApis,
   type ServiceHandle,
   type SuiteMethods,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { Leniency, Logger, MetricSource } from '@hsmlab/ports'
 import { awsModels } from '@hsmlab/region'
 import { diskMeter } from '../data-folder/disk-usage.ts'
 import { instanceVariables } from '../data-folder/instance-variables.ts'

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Observer } from '@hsmlab/operator'
-import type { MetricSource } from '@hsmlab/ports'
 import {
   COMMON_METHODS,
   LOCAL_ERROR,
@@ -10,7 +9,8 @@ import {
   type ServiceApis,
   type ServiceHandle,
   type ServicePower,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { MetricSource } from '@hsmlab/ports'
 import type { Member } from '../hosts/members.ts'
 import type { OpenLinks } from '../hosts/open-links.ts'
 import { linkClient, type LinkClientOptions } from '../link/link-client.ts'

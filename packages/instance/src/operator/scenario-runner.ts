@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import type { ScenarioRunner } from '@hsmlab/operator'
 import { outputOf, startHsmlab } from './start-hsmlab.ts'
 

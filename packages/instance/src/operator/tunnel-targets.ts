@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { NetConnectOpts } from 'node:net'
 import { basename, join } from 'node:path'
-import type { InstanceFile, TunnelName } from '@hsmlab/protocol/local'
+import type { InstanceFile, TunnelName } from '@hsmlab/operator-api'
 
 /** Returns the target of a tunnel, or `undefined` for an unknown name. */
 export type TunnelTargets = (name: string) => NetConnectOpts | undefined

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectForValues, type Environment } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Warn } from '../variables/remote-variables.ts'
 import { type LentInstance, RUN_VARIABLE, type ToBorrower, type ToLender } from './loan-messages.ts'
 import type { Call, CallResult } from './messages.ts'

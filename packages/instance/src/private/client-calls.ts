@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
+import { serviceAway } from '@hsmlab/operator-api'
 import { strictnessOf } from '@hsmlab/ports'
-import { serviceAway } from '@hsmlab/protocol/local'
 import type { UpOptions } from '../launch/start-here.ts'
 import type { EmbeddedInstance, EmbeddedHere } from '../start-embedded.ts'
 import { readStrictMode } from '../strict-mode.ts'

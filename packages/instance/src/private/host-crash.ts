@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import { lastErrorIn, systemReason } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { INSTANCE_ENDED } from './pending-calls.ts'
 
 /** Node prints a fatal error before a long native stack. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '@hsmlab/adapter-node/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
-import type { AsyncResult } from '@hsmlab/protocol/local'
 import { boundModule } from '../variables/bound-files.ts'
 import { programVariables } from '../variables/program-environment.ts'
 import type { Variable, Warn } from '../variables/remote-variables.ts'

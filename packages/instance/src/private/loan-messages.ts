@@ -1,4 +1,4 @@
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Variable } from '../variables/remote-variables.ts'
 import type { CallReply, CallRequest } from './messages.ts'
 import type { OwnOptions } from './own-options.ts'

@@ -1,5 +1,5 @@
 import type * as E from 'fp-ts/lib/Either.js'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** A method call of `hsmlab/testing`. `target` is the operator, or the number of a client. */
 export type Call = Readonly<{ target: 'operator' | number; method: string; args: ReadonlyArray<unknown> }>

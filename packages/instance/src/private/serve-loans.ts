@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { listenForValues, system, systemErrorMessage, type ValueConnection } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Loan } from './borrow.ts'
 import { type BorrowRequest, RUN_VARIABLE, type ToBorrower, type ToLender } from './loan-messages.ts'
 

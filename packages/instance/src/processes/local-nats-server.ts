@@ -11,9 +11,9 @@ import {
   STARTS_MAX,
 } from '@hsmlab/adapter-nats/server'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
+import { decodeJson, unlessThrown } from '@hsmlab/base'
+import type { NatsAccess } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { LocalNats } from '../nats/read-local-nats.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { localNatsFile } from './leftover-nats-servers.ts'

@@ -2,7 +2,7 @@ import { type ListenAddress, listenAddressText } from '@hsmlab/adapter-node/loca
 import type { InternalAccessKey } from '@hsmlab/aws-front'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
 import type { Chaos } from '@hsmlab/operator'
-import { FaultState, type ServiceCredentials } from '@hsmlab/protocol/local'
+import { FaultState, type ServiceCredentials } from '@hsmlab/operator-api'
 import { placeVariables } from '@hsmlab/reachability'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import { ownKeyVariable } from '../services/open-iam.ts'

@@ -3,7 +3,7 @@ import * as t from 'io-ts'
 import { postDirectly } from '@hsmlab/adapter-node/local'
 import type { InternalAccessKey } from '@hsmlab/aws-front'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
-import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
+import { OWN_USER_AGENT } from '@hsmlab/operator-api'
 import { READY_MADE } from './facts.ts'
 
 const ANSWER_MILLIS_MAX = 10_000

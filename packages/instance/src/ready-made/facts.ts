@@ -1,11 +1,11 @@
-import { PUBLISHED_LOGINS } from '@hsmlab/protocol/local'
+import { PUBLISHED_LOGINS } from '@hsmlab/operator-api'
 
 export { type JoinAddress, readAddress } from '../addresses/join-address.ts'
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../addresses/allowed-origins.ts'
 export { readRules, readStrictMode } from '../strict-mode.ts'
 export { CLIENT_SWITCHES, type ClientSwitches, switchFlag } from '../switches/client-switches.ts'
 export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
-export { publishedLoginProblem } from '@hsmlab/protocol/local'
+export { publishedLoginProblem } from '@hsmlab/operator-api'
 
 /** The properties of the ready-made cluster, which `hsmlab up` prints. */
 export const READY_MADE = {

@@ -14,7 +14,7 @@ import {
   salvageLog,
   salvageState,
 } from '@hsmlab/event-store'
-import type { LocalError } from '@hsmlab/protocol/local'
+import type { LocalError } from '@hsmlab/operator-api'
 import type { StoredLog } from './stored-logs.ts'
 
 /** The planned repair of one log. */

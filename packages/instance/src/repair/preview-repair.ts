@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { REGION_LOGS, serviceNamed } from '@hsmlab/region/services'
 import { contentsOf } from '../data-folder/own-files.ts'
 import { type ScratchFolder, scratchFolder } from '../evidence/scratch-folder.ts'

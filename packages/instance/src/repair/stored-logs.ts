@@ -3,10 +3,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readFileIfAny, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { foldOf, logMacKey } from '@hsmlab/aws-kit'
+import { fromBase64, parseJson } from '@hsmlab/base'
 import { KEY_USES_LOG, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG, controllerFold } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
-import { fromBase64, parseJson } from '@hsmlab/event-sourcing'
 import type { LogOwner, StateFold } from '@hsmlab/event-store'
 import { hasOperatorLog, serviceMacKey, servicesElsewhere } from '@hsmlab/audit'
 import {
@@ -17,7 +17,7 @@ import {
   OPERATOR_LOG,
   RegionKeys,
   ServiceCredentials,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { REGION_LOGS, serviceNamed } from '@hsmlab/region/services'
 import { hasOwnFiles } from '../data-folder/own-files.ts'
 import { servicePaths } from '../link/credentials.ts'

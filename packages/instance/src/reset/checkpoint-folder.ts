@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, rm } from 'node:fs/promises'
 import { instancePaths, system, writeWholeFile } from '@hsmlab/adapter-node/local'
-import type { ResetRecord } from '@hsmlab/protocol/local'
+import type { ResetRecord } from '@hsmlab/operator-api'
 import { CHECKPOINT_FOLDER, pathOf } from '../data-folder/checkpoint-stages.ts'
 import { isResetState, userFilesIn } from '../data-folder/data-contents.ts'
 import { moveFiles } from '../data-folder/move-files.ts'

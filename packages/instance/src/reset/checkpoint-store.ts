@@ -1,7 +1,7 @@
 import type * as E from 'fp-ts/lib/Either.js'
 import type { LogsSnapshot } from '@hsmlab/adapter-leveldb'
 import type { SavedFaults } from '@hsmlab/operator'
-import type { Problem, ResetRecord } from '@hsmlab/protocol/local'
+import type { Problem, ResetRecord } from '@hsmlab/operator-api'
 import { prepareReset, removeCheckpoint } from './checkpoint-folder.ts'
 import type { LogLengths } from './log-lengths.ts'
 

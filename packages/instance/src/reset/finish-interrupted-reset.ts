@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, systemErrorMessage, takePidFile, withControl } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { isResetUnfinished } from '../data-folder/checkpoint-stages.ts'
 
 /** Another command that has found the same reset needs milliseconds for it. */

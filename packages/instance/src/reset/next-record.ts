@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readResetRecord, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { ReadHistory } from '@hsmlab/audit'
-import type { Problem, ResetRecord } from '@hsmlab/protocol/local'
+import type { Problem, ResetRecord } from '@hsmlab/operator-api'
 import { unlessStalled } from './unless-stalled.ts'
 
 const unevaluated = (message: string): E.Either<Problem, never> => E.left({ code: 'NotEvaluated', message })

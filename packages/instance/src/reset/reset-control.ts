@@ -20,7 +20,7 @@ import {
   missedFaultsOf,
   type ParamsOf,
   type SuiteMethods,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { writeMemoryLogs } from '../data-folder/memory-logs.ts'
 import { copyCheckpointFiles, writeRecord } from './checkpoint-folder.ts'
 import { createCheckpoint } from './create-checkpoint.ts'

@@ -1,4 +1,4 @@
-import { OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import type { ResetScope } from '../services/activity.ts'
 import { hasCheckpointFiles } from './checkpoint-folder.ts'

@@ -1,5 +1,5 @@
 import type { ReadHistory } from '@hsmlab/audit'
-import type { CallResult } from '@hsmlab/protocol/local'
+import type { CallResult } from '@hsmlab/operator-api'
 import { type CheckpointStore, checkpointStore } from './checkpoint-store.ts'
 import type { CleanState } from './reset-scope.ts'
 import type { Restartable } from './restart-services.ts'

@@ -20,8 +20,8 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { invariant } from '@hsmlab/event-sourcing'
-import type { CallResult } from '@hsmlab/protocol/local'
+import { invariant } from '@hsmlab/base'
+import type { CallResult } from '@hsmlab/operator-api'
 import { resetProblem } from '../data-folder/data-contents.ts'
 import type { ResetScope } from '../services/activity.ts'
 import {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
+import type { LocalHandlers, SuiteEvent, SuiteMethods } from '@hsmlab/operator-api'
 import { inTime } from '@hsmlab/ports'
-import type { LocalHandlers, SuiteEvent, SuiteMethods } from '@hsmlab/protocol/local'
 
 /** A follower cannot hold up a reset for longer. */
 const WAIT_MILLIS_MAX = 30_000

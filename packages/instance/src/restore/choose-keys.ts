@@ -1,5 +1,5 @@
 import type { Item } from '@hsmlab/audit'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { RestoreFailure } from './session.ts'
 
 const OTHER_HALF: Readonly<Record<string, string>> = { 'private-key': 'public-key', 'public-key': 'private-key' }

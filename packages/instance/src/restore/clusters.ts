@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type BackupComparison, isLiving } from '@hsmlab/audit'
+import { awsCommand, countText } from '@hsmlab/base'
 import type { ClusterId } from '@hsmlab/domain'
 import {
   clustersOf,
@@ -11,8 +12,6 @@ import {
   RESTORE_TAG,
   type Subnet,
 } from '@hsmlab/domain/cluster'
-import { countText } from '@hsmlab/event-sourcing'
-import { awsCommand } from '@hsmlab/user-files'
 import { callAws, failureOf, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
 type AwsHsm = Readonly<{ HsmId: string; AvailabilityZone: string; EniIp: string; State: string; StateMessage?: string }>

@@ -2,8 +2,8 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readFileIfAny, systemErrorMessage, writeSecretFile, writeWholeFile } from '@hsmlab/adapter-node/local'
 import { type ClientConfiguration, type ConfiguredCluster, HSM_PORT, serversOf, unnamedCluster } from '@hsmlab/client'
+import type { AsyncResult, ClusterSuccession } from '@hsmlab/operator-api'
 import { CLIENT_TOOLS } from '@hsmlab/ports'
-import type { AsyncResult, ClusterSuccession } from '@hsmlab/protocol/local'
 import { changeSettings, HSM_CA_FILE } from '../switches/change-settings.ts'
 
 const followed = (entry: ConfiguredCluster, { from, to, isDefault }: ClusterSuccession): ConfiguredCluster => {

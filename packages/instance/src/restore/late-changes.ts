@@ -1,6 +1,6 @@
 /** Programs keep working during a replacement. These rules say which of their changes the user has not agreed to lose. */
 import { type BackupComparison, type Change, changesBetween, type Item } from '@hsmlab/audit'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { orFail, RestoreFailure, type Session } from './session.ts'
 
 type Items = ReadonlyArray<Item>

@@ -19,7 +19,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { compareBackup, controlPlaneOf, lastContents } from '@hsmlab/audit'
 import { configurationOf } from '@hsmlab/client'
-import { type AsyncResult, CLIENT_METHODS } from '@hsmlab/protocol/local'
+import { type AsyncResult, CLIENT_METHODS } from '@hsmlab/operator-api'
 import { awsApiClient } from '../ready-made/aws-api-client.ts'
 import { type Restored, type ResultRequest, runRestore } from './run-restore.ts'
 import { orFail, problemOf, RestoreFailure, type RestorePorts } from './session.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { obstacleOf } from '@hsmlab/audit'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { endEarlierRestores, endOwnClone } from './left-clones.ts'
 import { finishReplacement, prepareReplacement, type Replacement } from './replace-cluster.ts'
 import { type KeyRestore, restoreKey } from './restore-key.ts'

@@ -4,7 +4,7 @@ import type { ControlClient, Environment } from '@hsmlab/adapter-node/local'
 import type { BackupComparison, Item, ReturningAccess } from '@hsmlab/audit'
 import type { ClusterId } from '@hsmlab/domain'
 import type { AccountRegion, ControlPlane } from '@hsmlab/domain/cluster'
-import type { AsyncResult, ClientMethods, LocalClient, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, ClientMethods, LocalClient, Problem } from '@hsmlab/operator-api'
 import type { AwsApiClient, AwsServiceName } from '../ready-made/aws-api-client.ts'
 
 /** A change that a restore has made. `name` is that of AWS's operation or command. */

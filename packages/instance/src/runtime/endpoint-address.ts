@@ -1,4 +1,4 @@
-import type { ServiceCredentials } from '@hsmlab/protocol/local'
+import type { ServiceCredentials } from '@hsmlab/operator-api'
 import { hostText, isLoopback, isWildcard } from '../addresses/join-address.ts'
 import type { Roster } from '../link/roster.ts'
 import { DEFAULT_PORT } from '../ready-made/facts.ts'

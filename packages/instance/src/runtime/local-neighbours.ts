@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
-import { type AuditReader, serviceAway } from '@hsmlab/protocol/local'
+import { invariant } from '@hsmlab/base'
+import { type AuditReader, serviceAway } from '@hsmlab/operator-api'
 import { switchedControllerSide } from '@hsmlab/region'
 import type { Neighbours, OpenService } from '../services/open-service.ts'
 

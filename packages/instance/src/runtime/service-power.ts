@@ -7,9 +7,9 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { mutex } from '@hsmlab/event-sourcing'
+import { mutex } from '@hsmlab/base'
+import type { FaultState, LocalError, ServiceHandle, ServiceName, ServicePower } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { FaultState, LocalError, ServiceHandle, ServiceName, ServicePower } from '@hsmlab/protocol/local'
 import type { OpenService } from '../services/open-service.ts'
 
 export const NO_FAULTS: FaultState = { faults: [], hsms: [] }

@@ -16,7 +16,6 @@ import {
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { observeHandler } from '@hsmlab/faults'
-import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import {
   diskMetrics,
   faultHandlers,
@@ -24,7 +23,8 @@ import {
   metricsRoute,
   type NatsAccess,
   type ServiceCredentials,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { diskMeter, withSpaceNeeded } from '../data-folder/disk-usage.ts'
 import { readCredentials, servicePaths } from '../link/credentials.ts'

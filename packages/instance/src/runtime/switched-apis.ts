@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { LocalError, LocalHandlers, LocalMethods, ServiceApis } from '@hsmlab/protocol/local'
+import type { LocalError, LocalHandlers, LocalMethods, ServiceApis } from '@hsmlab/operator-api'
 import { handlerSwitch } from '../operator/handler-switch.ts'
 
 type Apis = Partial<ServiceApis>

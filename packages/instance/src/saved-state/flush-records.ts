@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { withControl } from '@hsmlab/adapter-node/local'
+import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import { inTime } from '@hsmlab/ports'
-import { OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { BUFFERED_LOGS } from '../data-folder/data-contents.ts'
 
 /** A fault may hold the records back for ever. The audit sink itself waits two seconds for the HSMs. */

@@ -22,7 +22,7 @@ import {
   isOfContainers,
 } from '@hsmlab/adapter-node/local'
 import { findMissingData, type MissingData, servicesElsewhere } from '@hsmlab/audit'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { isState } from '../data-folder/data-contents.ts'
 import { unusableKeyFile } from '../data-folder/instance-folder.ts'
 import { flushRecords } from './flush-records.ts'

@@ -1,4 +1,4 @@
-import type { ServiceApis } from '@hsmlab/protocol/local'
+import type { ServiceApis } from '@hsmlab/operator-api'
 
 /** Combines the APIs of the individual services. */
 export const allApis = (each: ReadonlyArray<Partial<ServiceApis>>): ServiceApis => {

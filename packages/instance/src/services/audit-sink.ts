@@ -6,11 +6,11 @@ import {
   localAuditReader,
   openAuditSink,
 } from '@hsmlab/audit-sink'
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64 } from '@hsmlab/base'
 import { faultyService } from '@hsmlab/faults'
+import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys, type Observation } from '@hsmlab/operator-api'
 import { inTime } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys, type Observation } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 import { anyHsm } from './any-subject.ts'
 import { type OpenService, operatorServer, readOwnKeys, serverOf, type ServiceHost } from './open-service.ts'

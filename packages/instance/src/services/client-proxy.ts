@@ -8,13 +8,11 @@ import {
   serveUnixSocket,
 } from '@hsmlab/adapter-node/local'
 import { clientSettingsIn } from '@hsmlab/audit'
+import { fromBase64 } from '@hsmlab/base'
 import { pkcs11Server, proxyMetrics, startClientProxy } from '@hsmlab/client-proxy'
 import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedBytes, gatedLines, startFaults, watchCalls } from '@hsmlab/faults'
-import type { ByteServer } from '@hsmlab/ports'
-import { callProfiler } from '@hsmlab/profile'
 import {
   ClientProxyKeys,
   faultMillisOf,
@@ -23,7 +21,9 @@ import {
   PROXY_METHODS,
   type ProxyHandle,
   refusalHandlers,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { ByteServer } from '@hsmlab/ports'
+import { callProfiler } from '@hsmlab/profile'
 import { forgetRoutesExcept, placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { followCluster } from '../restore/follow-cluster.ts'

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { recordCopy } from '@hsmlab/adapter-leveldb'
 import { keepCustomerCas } from '@hsmlab/adapter-node/local'
+import { fromBase64 } from '@hsmlab/base'
 import {
   CONTROLLER_LOG,
   DEFAULT_CONTROLLER_SETTINGS,
@@ -13,12 +14,11 @@ import {
   withBackupDay,
   withOpenWindows,
 } from '@hsmlab/controller'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { isDamage, logProblem } from '@hsmlab/event-store'
 import { answeringProbes, type FaultyService, faultyService } from '@hsmlab/faults'
+import { AWS_METHODS, CONTROLLER_METHODS, type ControllerHandle, ControllerKeys } from '@hsmlab/operator-api'
 import { strictnessOf } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { AWS_METHODS, CONTROLLER_METHODS, type ControllerHandle, ControllerKeys } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from './any-subject.ts'

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { ownAddresses } from '@hsmlab/adapter-node'
 import { isLoopback, systemReason, type TlsIdentity } from '@hsmlab/adapter-node/local'
-import type { CallResult } from '@hsmlab/protocol/local'
+import type { CallResult } from '@hsmlab/operator-api'
 import { identityFor, keptCa, ownHosts } from './kept-ca.ts'
 import type { ServiceHost } from './open-service.ts'
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { createCustomerCa, hardwareIssuer } from '@hsmlab/adapter-node'
+import { fromBase64 } from '@hsmlab/base'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { defaultVpc } from '@hsmlab/domain/cluster'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { answeringProbes, faultyHsmNode } from '@hsmlab/faults'
 import {
   CAPACITIES,
@@ -14,8 +14,8 @@ import {
   type PasswordCache,
   passwordCache,
 } from '@hsmlab/hsm-node'
+import { HSM_NODE_METHODS, type HsmNodeHandle, HsmNodeKeys, type ServicePower } from '@hsmlab/operator-api'
 import { subjects } from '@hsmlab/protocol'
-import { HSM_NODE_METHODS, type HsmNodeHandle, HsmNodeKeys, type ServicePower } from '@hsmlab/protocol/local'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY, anyHsm } from './any-subject.ts'

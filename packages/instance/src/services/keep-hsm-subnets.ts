@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { systemReason, writeCertificate } from '@hsmlab/adapter-node/local'
+import { mutex } from '@hsmlab/base'
 import type { Controller } from '@hsmlab/controller'
 import { hsmSubnets } from '@hsmlab/domain/cluster'
-import { mutex } from '@hsmlab/event-sourcing'
 import type { Logger } from '@hsmlab/ports'
 
 /**

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { RecordCopy } from '@hsmlab/adapter-leveldb'
-import { mutex } from '@hsmlab/event-sourcing'
+import { mutex } from '@hsmlab/base'
 import type { EventStore, LogRecord } from '@hsmlab/event-store'
 
 /**

@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import * as t from 'io-ts'
 import { createCa, issueServerCertificate, ownAddresses, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { readFileIfAny, type TlsIdentity, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 
 const Ca = t.strict({ certificate: t.string, privateKey: t.string })
 export type Ca = t.TypeOf<typeof Ca>

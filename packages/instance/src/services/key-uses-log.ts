@@ -7,7 +7,7 @@ import {
   type ProxyHandle,
   type ProxyMethods,
   type ServiceApi,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 const UNWRITTEN = E.left({
   code: 'LogUnavailable',

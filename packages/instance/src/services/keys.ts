@@ -1,10 +1,10 @@
 import * as t from 'io-ts'
 import { listenerPublicKey } from '@hsmlab/adapter-node'
+import { type Base64, Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { type Base64, Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { KeyPair } from '@hsmlab/operator-api'
 import type { Random } from '@hsmlab/ports'
-import { KeyPair } from '@hsmlab/protocol/local'
 import type { Service } from './service.ts'
 
 const SECRET_BYTES = 32

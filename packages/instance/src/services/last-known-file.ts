@@ -11,7 +11,7 @@ import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { system, systemReason } from '@hsmlab/adapter-node/local'
-import { type Base64, decodeJson, fromBase64, mutex } from '@hsmlab/event-sourcing'
+import { type Base64, decodeJson, fromBase64, mutex } from '@hsmlab/base'
 import type { HasClock, HasLogger, LastKnown, Logger } from '@hsmlab/ports'
 import type { ServiceHost } from './open-service.ts'
 

@@ -9,8 +9,6 @@ import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { CallMemory, Vantage } from '@hsmlab/faults'
 import type { HsmEnv } from '@hsmlab/hsm-node'
-import type { Leniency, MetricSource, Unsubscribe } from '@hsmlab/ports'
-import type { CallProfiler } from '@hsmlab/profile'
 import {
   type AuditReader,
   COMMON_METHODS,
@@ -22,7 +20,9 @@ import {
   type LocalPeer,
   serveLocal,
   type ServiceApis,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { Leniency, MetricSource, Unsubscribe } from '@hsmlab/ports'
+import type { CallProfiler } from '@hsmlab/profile'
 import type { ControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import type { Activity } from './activity.ts'

@@ -12,13 +12,10 @@ import {
 import { postgresEngine } from '@hsmlab/adapter-postgres'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { openSessions, refuseUser, shortSessions } from '@hsmlab/aws-front'
+import { fromBase64 } from '@hsmlab/base'
 import { callHold, throttleFault } from '@hsmlab/client'
 import { dueWorkHandlers } from '@hsmlab/controller'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultDelays, faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
-import { type HttpIncoming, type HttpResponse, inTime, type UserRefusal } from '@hsmlab/ports'
-import { callProfiler } from '@hsmlab/profile'
-import { subjects } from '@hsmlab/protocol'
 import {
   faultMillisOf,
   type FaultState,
@@ -27,7 +24,10 @@ import {
   REGION_METHODS,
   type RegionHandle,
   RegionKeys,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type HttpIncoming, type HttpResponse, inTime, type UserRefusal } from '@hsmlab/ports'
+import { callProfiler } from '@hsmlab/profile'
+import { subjects } from '@hsmlab/protocol'
 import { isForEveryUser, openRegion, type Region } from '@hsmlab/region'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { ORIGIN_EXPECTED, readOrigins } from '../addresses/allowed-origins.ts'

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ServiceKeysFailure } from '@hsmlab/adapter-node/local'
+import { fromBase64 } from '@hsmlab/base'
 import { serveCalls } from '@hsmlab/control-channel'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { answeringProbes } from '@hsmlab/faults'
-import { CalledKeys } from '@hsmlab/protocol/local'
+import { CalledKeys } from '@hsmlab/operator-api'
 import { rawPair } from './keys.ts'
 import { type OpenService, readOwnKeys, type Server, type ServiceHost } from './open-service.ts'
 

@@ -1,7 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { BusRights } from '@hsmlab/adapter-nats'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { LocalMethods, ServiceApi, ServiceApis, ServiceName, ServicePower } from '@hsmlab/protocol/local'
+import type { LocalMethods, ServiceApi, ServiceApis, ServiceName, ServicePower } from '@hsmlab/operator-api'
 import type { StartFailure } from '../start-failure.ts'
 import type { Others, SecretName } from './keys.ts'
 import type { OpenService, ServiceHost, ServiceOptions } from './open-service.ts'

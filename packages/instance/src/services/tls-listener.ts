@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { listenerPrivateKey, listenerSigner } from '@hsmlab/adapter-node'
 import { type ListenAddress, serveTls, type SocketListener, type TlsIdentity } from '@hsmlab/adapter-node/local'
+import { fromBase64 } from '@hsmlab/base'
 import { cliOrPrograms, type ClientProxy, pkcs11Server } from '@hsmlab/client-proxy'
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import type { KeyPair } from '@hsmlab/operator-api'
 import type { ByteServer } from '@hsmlab/ports'
 import { type ListenerIdentity, listenerStatement } from '@hsmlab/protocol'
-import type { KeyPair } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 import type { ServiceHost } from './open-service.ts'
 

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { clientConfigurationPath } from '@hsmlab/adapter-node/local'
 import { librarySettings, readClientConfiguration } from '@hsmlab/client'
+import type { Observation } from '@hsmlab/operator-api'
 import { CLIENT_TOOLS } from '@hsmlab/ports'
-import type { Observation } from '@hsmlab/protocol/local'
 import { readText } from '@hsmlab/user-files'
 
 /** The entries in a data folder's client settings that turn the key availability check off. A file that cannot be read has none. */

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Disk } from '@hsmlab/aws-ec2'
 import type { Outcome } from '@hsmlab/aws-front'
-import type { Base64 } from '@hsmlab/event-sourcing'
-import type { VolumeDisks } from '@hsmlab/protocol/local'
+import type { Base64 } from '@hsmlab/base'
+import type { VolumeDisks } from '@hsmlab/operator-api'
 
 const resultOf = <A, B>(outcome: Outcome<A>, view: (output: A) => B) =>
   E.isLeft(outcome) ? E.left({ code: outcome.left.code, message: outcome.left.message }) : E.right(view(outcome.right))

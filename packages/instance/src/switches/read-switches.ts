@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { CLIENT_SWITCHES, type ClientSwitches, switchFlag, type SwitchName } from './client-switches.ts'
 
 type Spelling = readonly [text: string, setting: readonly [SwitchName, boolean | string]]

@@ -2,8 +2,8 @@ import { access, chmod, constants, copyFile, mkdir, rm, symlink } from 'node:fs/
 import { basename, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemReason, writeWholeFile } from '@hsmlab/adapter-node/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
-import type { AsyncResult } from '@hsmlab/protocol/local'
 import { byName, PROFILE_VARIABLES } from './program-environment.ts'
 import type { Variable } from './remote-variables.ts'
 

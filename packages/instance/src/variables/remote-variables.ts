@@ -12,7 +12,7 @@ import {
   type RemoteInstance,
   withControl,
 } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** An environment variable for programs that use the instance. */
 export type Variable = Readonly<{ name: string; value: string }>

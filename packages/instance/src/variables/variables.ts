@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { MODULE_HINT, moduleForPrograms } from '@hsmlab/pkcs11-module'
-import type { Problem } from '@hsmlab/protocol/local'
 import { remoteVariables, type Variable, type Warn } from './remote-variables.ts'
 import { resolvesAccounts, s3ControlUrl } from './s3-control-url.ts'
 

@@ -1,4 +1,4 @@
-import type { Watermark, MissingRecords } from '@hsmlab/protocol/local'
+import type { MissingRecords, Watermark } from '@hsmlab/operator-api'
 
 /** The maximum number of runs that a data folder records. */
 export const RUNS_MAX = 50

@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstancePaths } from '@hsmlab/adapter-node/local'
-import type { ServiceApis } from '@hsmlab/protocol/local'
+import type { ServiceApis } from '@hsmlab/operator-api'
 
 /**
  * Creates an empty folder for each HSM whose folder is missing, and restarts its HSM node. The node then reports lost storage, and the

@@ -1,4 +1,4 @@
-import { countText, isoTime } from '@hsmlab/event-sourcing'
+import { countText, isoTime } from '@hsmlab/base'
 
 /** Formats a time in UTC as `2026-12-24 18:05:09`. */
 export const timeText = (micros: number): string => isoTime(micros).slice(0, 19).replace('T', ' ')

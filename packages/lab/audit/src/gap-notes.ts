@@ -1,4 +1,4 @@
-import { OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import { timeText } from './format.ts'
 import { isUsesLog } from './logs/log-identity.ts'
 

@@ -1,4 +1,4 @@
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** Whether a log is unreadable because it is damaged. Other problems, such as a full disk or a starting service, may be temporary. */
 export const isDamage = ({ code }: Problem): boolean =>

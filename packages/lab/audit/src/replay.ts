@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { type KeyLife, keyLifeIn } from './key-life/key-life.ts'
 import { type KmsKeyLife, kmsKeyLifeIn } from './key-life/kms-key-life.ts'
 import { findKey } from './keys/find-key.ts'

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { foreignKeysProblem } from '../src/logs/foreign-keys.ts'
 import { verifyAudit } from '../src/records/verify.ts'
 import { dataFolder, put } from './support/data-folder.ts'

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import test from 'ava'
 import { createCa } from '@hsmlab/adapter-node'
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 import { userHistoryIn } from '../src/actions/user-history.ts'
 import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import { parseReference } from '../src/keys/reference.ts'

@@ -1,8 +1,8 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { emptyLog, encodeRecord } from '@hsmlab/event-store'
-import type { ControlMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { ControlMethods, LocalClient } from '@hsmlab/operator-api'
 import { HASHES } from '../src/hashes.ts'
 import { keptLogs } from '../src/logs/kept-logs.ts'
 

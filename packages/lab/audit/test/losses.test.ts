@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { HSM_RETURN } from '@hsmlab/domain/hsm'
-import type { Fault, Loss } from '@hsmlab/protocol/local'
+import type { Fault, Loss } from '@hsmlab/operator-api'
 import type { Logs } from '../src/logs/log-source.ts'
 import { faultLossesIn } from '../src/losses/fault-losses.ts'
 import { FIRST, SECOND } from './support/memory-logs.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { openEventStore } from '@hsmlab/event-store'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { HASHES } from '../src/hashes.ts'

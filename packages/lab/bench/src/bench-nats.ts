@@ -1,5 +1,5 @@
 import { findNatsServer, startNatsServer, withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
-import type { NatsAccess } from '@hsmlab/protocol/local'
+import type { NatsAccess } from '@hsmlab/operator-api'
 
 /** The NATS servers of a run. `args` and `variables` pass the settings in `access` to a new `hsmlab` process. */
 export type BenchNats = Readonly<{

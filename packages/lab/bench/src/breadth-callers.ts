@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import { jceProvider } from '@hsmlab/jce-provider'
 import { CKR, nameOf } from '@hsmlab/pkcs11'

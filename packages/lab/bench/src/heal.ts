@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
-import type { ClusterStatus } from '@hsmlab/protocol/local'
+import type { ClusterStatus } from '@hsmlab/operator-api'
 import { BenchFailure } from './run-tool.ts'
 
 const HEALED_WITHIN_MILLIS = 120_000

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { findAbove } from '@hsmlab/adapter-node/local'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import { p11KitModule } from '@hsmlab/pkcs11-module'
 import { BenchFailure, runTool } from './run-tool.ts'
 

@@ -1,5 +1,5 @@
 import { setTimeout as after } from 'node:timers/promises'
-import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
+import { FIGURE_SECONDS } from '@hsmlab/operator-api'
 import type { IdleCost } from './figures.ts'
 import { processorMicros } from './processor-time.ts'
 import type { BenchInstance } from './targets.ts'

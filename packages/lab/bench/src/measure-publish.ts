@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { describeStartFailure, natsBus } from '@hsmlab/adapter-nats'
+import type { NatsAccess } from '@hsmlab/operator-api'
 import { type Logger, subject } from '@hsmlab/ports'
-import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { PublishRate } from './figures.ts'
 import { BenchFailure } from './run-tool.ts'
 

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 
 /** Returns an empty text if the process or thread has exited. */
 const read = (path: string): string => unlessThrown(() => readFileSync(`/proc/${path}`, 'latin1')) ?? ''

@@ -1,5 +1,5 @@
 import { eventNameOf, KMS_KEY, namedResources, shortNameOf, type TrailRecord } from '@hsmlab/aws-cloudtrail'
-import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
+import { OWN_USER_AGENT } from '@hsmlab/operator-api'
 
 /** The record of an AWS call, as the list shows it. */
 export type AwsCall = Pick<TrailRecord, 'eventName' | 'errorCode' | 'errorMessage'> &

@@ -1,4 +1,4 @@
-import type { Fault, HsmStatus } from '@hsmlab/protocol/local'
+import type { Fault, HsmStatus } from '@hsmlab/operator-api'
 
 export type Target = Pick<HsmStatus, 'hsmId' | 'availabilityZone'>
 /** The `effect` text must be true for every duration that the menu offers. */

@@ -1,4 +1,4 @@
-import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
+import { FIGURE_SECONDS } from '@hsmlab/operator-api'
 
 const PERIODS_MAX = 240
 /** The shortest range of a chart. A shorter range would have too few samples. */

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals'
-import type { HsmStatus } from '@hsmlab/protocol/local'
+import type { HsmStatus } from '@hsmlab/operator-api'
 import { clusterCondition, HSM_DOWN, type HsmCondition, hsmCondition } from './diagnosis-texts.ts'
 import { historyView } from './history/past.ts'
 import type { HistoryView } from './history/history-view.ts'

@@ -1,4 +1,5 @@
 import type { Remediation } from '@hsmlab/audit/replay'
+import { shellWord } from '@hsmlab/base'
 import {
   AS_ADMIN,
   AWS,
@@ -9,8 +10,7 @@ import {
   preparation,
   type Step,
 } from '@hsmlab/learn'
-import { type Fault, FAULTS, faultArguments, type KeyTask, keyTaskArguments } from '@hsmlab/protocol/local'
-import { shellWord } from '@hsmlab/user-files'
+import { type Fault, faultArguments, FAULTS, type KeyTask, keyTaskArguments } from '@hsmlab/operator-api'
 import { exactly } from './time-text.ts'
 
 /**

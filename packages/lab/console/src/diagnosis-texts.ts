@@ -1,6 +1,6 @@
 /** Formats the operator's diagnosis. The console derives no causes of its own. */
 
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import {
   type ComponentState,
   type Diagnosis,
@@ -9,7 +9,7 @@ import {
   isAtFault,
   type NatsConnection,
   STATE_LABELS,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 /** A CSS class of `.dot`: green, grey, amber or red. */
 export type Tone = '' | 'low' | 'mid' | 'bad'

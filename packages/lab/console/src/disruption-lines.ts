@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals'
-import type { RecordedFault, RecordedOutage, UnobservedPeriod } from '@hsmlab/protocol/local'
+import type { RecordedFault, RecordedOutage, UnobservedPeriod } from '@hsmlab/operator-api'
 import { faults, outages, unobserved } from './live.ts'
 import type { Mark } from './texts.ts'
 import { span } from './time-text.ts'

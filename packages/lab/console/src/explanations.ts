@@ -1,4 +1,4 @@
-import { type Fault, FAULTS } from '@hsmlab/protocol/local'
+import { type Fault, FAULTS } from '@hsmlab/operator-api'
 import { STATUS } from './commands.ts'
 
 /** One-line explanations of hsmlab's terms. States are spelled as AWS and the command line print them. */

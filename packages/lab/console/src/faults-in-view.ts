@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals'
-import { placesNamedBy } from '@hsmlab/protocol/local'
+import { placesNamedBy } from '@hsmlab/operator-api'
 import { faults, type SomeFault } from './live.ts'
 import { span } from './time-text.ts'
 import { moment, viewedMicros } from './time.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
-import type { FollowedCall, FollowedPage } from '@hsmlab/protocol/local'
+import type { FollowedCall, FollowedPage } from '@hsmlab/operator-api'
 import { keepPolling } from './keep-polling.ts'
 import { afterFailure, type Loadable, loadable, LOADING } from './loadable.ts'
 import type { Call } from './operator/http-calls.ts'

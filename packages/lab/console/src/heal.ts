@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
-import type { FaultSource } from '@hsmlab/protocol/local'
+import type { FaultSource } from '@hsmlab/operator-api'
 import type { Call } from './operator/http-calls.ts'
 
 /** The error of the last heal request. */

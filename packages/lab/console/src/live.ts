@@ -4,10 +4,10 @@ import {
   type FaultHistory,
   faultViewOf,
   type HsmStatus,
-  type LocalError,
   type InstanceStatus,
+  type LocalError,
   type RecordedFault,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { type Call, TOKEN_REFUSED } from './operator/http-calls.ts'
 import { inTurns } from './in-turns.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from './loadable.ts'

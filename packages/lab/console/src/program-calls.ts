@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
-import type { RecordedCall } from '@hsmlab/protocol/local'
+import type { RecordedCall } from '@hsmlab/operator-api'
 import { keepPolling } from './keep-polling.ts'
 import type { Call } from './operator/http-calls.ts'
 import { afterFailure, type Loadable, loadable, LOADING } from './loadable.ts'

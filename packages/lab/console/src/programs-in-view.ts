@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals'
-import type { ProgramTraffic } from '@hsmlab/protocol/local'
+import type { ProgramTraffic } from '@hsmlab/operator-api'
 import { status } from './live.ts'
 import { nameOfAwsProgram, nameOfPrograms, type Second, secondsOf } from './rates.ts'
 import { isLive } from './time.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
-import type { HeldToken } from '@hsmlab/protocol/local'
+import type { HeldToken } from '@hsmlab/operator-api'
 import { keepPolling } from './keep-polling.ts'
 import type { Call } from './operator/http-calls.ts'
 import { clusterOfHsm } from './history/past.ts'

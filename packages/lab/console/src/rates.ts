@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { type AwsProgram, binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/protocol/local'
+import { type AwsProgram, binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/operator-api'
 import { callsOf, connection, isProxyUnchecked, status } from './live.ts'
 import { moment, readClock } from './time.ts'
 

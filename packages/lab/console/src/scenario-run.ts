@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
-import type { ControlMethods, ResultOf } from '@hsmlab/protocol/local'
+import type { ControlMethods, ResultOf } from '@hsmlab/operator-api'
 import type { Report } from '@hsmlab/scenario'
 import type { Call } from './operator/http-calls.ts'
 import { afterFailure, type Loadable, loadable, LOADING } from './loadable.ts'

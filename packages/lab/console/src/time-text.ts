@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 
 /** Time formats for people and for commands. All inputs are microseconds of Unix time. */
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { LocalError } from '@hsmlab/protocol/local'
+import type { LocalError } from '@hsmlab/operator-api'
 import { inTurns } from './in-turns.ts'
 import { connection } from './live.ts'
 import { type Loadable, loadable } from './loadable.ts'

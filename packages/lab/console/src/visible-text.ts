@@ -1,5 +1,5 @@
 import { Fragment, options, type VNode } from 'preact'
-import { visible, visibleLines } from '@hsmlab/user-files'
+import { visible, visibleLines } from '@hsmlab/base'
 
 const TEXT_PROPERTIES = ['title', 'aria-label', 'label', 'placeholder']
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { HsmId } from '@hsmlab/domain'
-import type { Capability, ComponentState, Diagnosis } from '@hsmlab/protocol/local'
+import type { Capability, ComponentState, Diagnosis } from '@hsmlab/operator-api'
 import {
   auditLagText,
   clusterCondition,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { ContentCache } from '@hsmlab/audit'
-import { wholeRecording } from '@hsmlab/protocol/local'
+import { wholeRecording } from '@hsmlab/operator-api'
 import type { RunIo } from '@hsmlab/scenario'
 import { isOutageError, pause } from '@hsmlab/scenario/engine'
 import { readResources, required, startProfile } from './host/instance-access.ts'

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { fingerprintOf, type ProgramCall, SHORT_SESSION_MILLIS } from '@hsmlab/protocol/local'
+import { fingerprintOf, type ProgramCall, SHORT_SESSION_MILLIS } from '@hsmlab/operator-api'
 import { type ExitEvidence, OK, type Result, type Subject } from '@hsmlab/scenario/engine'
 import { type FollowedRun, followRun } from '../src/host/suite.ts'
 import { apiOf } from '../src/plan/failure-modes.ts'

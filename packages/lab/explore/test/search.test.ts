@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { CLI_CALLS, PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/protocol/local'
+import { CLI_CALLS, PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/operator-api'
 import { exploreStepOf, readScenario } from '@hsmlab/scenario'
 import { apiOf, type Call } from '../src/plan/failure-modes.ts'
 import { injectionOf, keyOf, type Outage, type Plan, planOfStep } from '../src/plan/plan.ts'

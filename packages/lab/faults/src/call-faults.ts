@@ -1,13 +1,13 @@
-import { type CallError, type HasClock, type HasRandom, inTime, type ProgramLoss, type Strike } from '@hsmlab/ports'
 import {
   callMatcher,
   type Fault,
-  type FaultState,
   faultArguments,
+  type FaultState,
   millisOf,
   percentOf,
   STALE_ACTIONS,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type CallError, type HasClock, type HasRandom, inTime, type ProgramLoss, type Strike } from '@hsmlab/ports'
 import type { Staleness } from './hidden-changes.ts'
 import { rngOf } from './rng.ts'
 

@@ -4,7 +4,6 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallDescription, CallError, CallLine, Clock, NoteHsm, WatchedCall } from '@hsmlab/ports'
 import {
   endMicrosOf,
   type FeedApi,
@@ -13,7 +12,8 @@ import {
   isFailure,
   matchesFilter,
   pageRoom,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { CallDescription, CallError, CallLine, Clock, NoteHsm, WatchedCall } from '@hsmlab/ports'
 import type { Api } from './call-faults.ts'
 
 export const FEED_CALLS_MAX = 50_000

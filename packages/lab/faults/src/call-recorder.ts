@@ -1,5 +1,5 @@
+import { fingerprintOf, isCliCall, type ProgramCall, programName, type Recording } from '@hsmlab/operator-api'
 import type { CallDetails, CallFacts, Clock, WatchedCall } from '@hsmlab/ports'
-import { fingerprintOf, isCliCall, type ProgramCall, programName, type Recording } from '@hsmlab/protocol/local'
 import type { Api } from './call-faults.ts'
 
 /** A recording keeps this many calls, and then up to as many more that failed or were hit by a fault. */

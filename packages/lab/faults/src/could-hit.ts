@@ -13,7 +13,7 @@ import {
   type Fault,
   type FaultTarget,
   placesNamedBy,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { End } from './directory.ts'
 import { concerns, type LinkFault } from './link-faults.ts'
 

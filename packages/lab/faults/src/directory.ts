@@ -1,6 +1,6 @@
+import { type FaultTarget, type HsmAddress, isServiceName } from '@hsmlab/operator-api'
 import type { Subject } from '@hsmlab/ports'
 import { KMS_PROXY_ID_PREFIX } from '@hsmlab/protocol'
-import { type HsmAddress, isServiceName, type FaultTarget } from '@hsmlab/protocol/local'
 
 /** One end of a link, as all the places that it belongs to, such as an HSM and its zone. */
 export type End = ReadonlyArray<FaultTarget>

@@ -1,4 +1,4 @@
-import { canonicalJson, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { canonicalJson, parseJson, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { Bus } from '@hsmlab/ports'
 
 const withCertificate = (hello: Uint8Array, clusterCertificate: string): Uint8Array => {

@@ -7,7 +7,6 @@
  * A fault belongs to the running test until a checkpoint saves it. It then belongs to that set-up, and any test that starts there can hit it.
  */
 
-import type { CallDetails } from '@hsmlab/ports'
 import {
   type Fault,
   faultArguments,
@@ -16,7 +15,8 @@ import {
   MAIN_CHECKPOINT,
   type MissedFault,
   placesNamedBy,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { CallDetails } from '@hsmlab/ports'
 
 /** The prefix of the calls of the client in `hsmlab/testing`. */
 export const KIT_CALL = 'hsm.'

@@ -1,5 +1,5 @@
+import type { Fault } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import type { Fault } from '@hsmlab/protocol/local'
 import type { Gate } from './gate.ts'
 
 /** The current error of a wall clock. */

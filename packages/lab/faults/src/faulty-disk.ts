@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Fault } from '@hsmlab/operator-api'
 import { type Clock, type Disk, type Nvram, sleep, type StoreFailure } from '@hsmlab/ports'
-import type { Fault } from '@hsmlab/protocol/local'
 
 /** The current faults of writes. */
 export type DiskFault = Readonly<{ refusal: StoreFailure | undefined; millis: number }>

@@ -1,6 +1,5 @@
 import type { CryptoEngine } from '@hsmlab/crypto'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import type { DeviceStorage, Disk, HasBus, HasClock, HasRandom } from '@hsmlab/ports'
 import {
   BACKUP_PERCENT_DEFAULT,
   type Fault,
@@ -8,7 +7,8 @@ import {
   type FaultState,
   type FaultTarget,
   type ServicePlace,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { DeviceStorage, Disk, HasBus, HasClock, HasRandom } from '@hsmlab/ports'
 import { type Rng, rngOf } from './rng.ts'
 import { directoryOf, type End } from './directory.ts'
 import { type EvenShare, evenShare } from './even-share.ts'

@@ -1,5 +1,5 @@
+import type { LocalConnection, LocalPeer } from '@hsmlab/operator-api'
 import type { ByteServer, HttpHandler, HttpHead } from '@hsmlab/ports'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import type { Gate } from './gate.ts'
 
 type Receiver = Readonly<{ receive: (chunk: Uint8Array) => void }>

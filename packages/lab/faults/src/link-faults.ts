@@ -1,4 +1,4 @@
-import { type Fault, type FaultTarget, type FaultWith, isFaultWith } from '@hsmlab/protocol/local'
+import { type Fault, type FaultTarget, type FaultWith, isFaultWith } from '@hsmlab/operator-api'
 import type { End } from './directory.ts'
 
 export type LinkFault = FaultWith<{ group: 'network' }>

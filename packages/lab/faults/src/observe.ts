@@ -1,6 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Bus, type Clock, type Subject, subject } from '@hsmlab/ports'
-import { subjects } from '@hsmlab/protocol'
 import type {
   CallResult,
   DiskUsage,
@@ -15,7 +13,9 @@ import type {
   Probe,
   ServiceApi,
   ServiceApis,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Bus, type Clock, type Subject, subject } from '@hsmlab/ports'
+import { subjects } from '@hsmlab/protocol'
 import { prober } from './probes.ts'
 
 /** The position from which a service sees the others. */

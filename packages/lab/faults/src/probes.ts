@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { type Bus, type Clock, type HasBus, inTime, type Subject } from '@hsmlab/ports'
 
 const PROBE = utf8Bytes('probe')

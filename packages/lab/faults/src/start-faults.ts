@@ -1,4 +1,4 @@
-import type { FaultState } from '@hsmlab/protocol/local'
+import type { FaultState } from '@hsmlab/operator-api'
 import { evenShare } from './even-share.ts'
 
 export type StartFaults = Readonly<{

@@ -1,12 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type FaultState, type FeedApi, isFailure, type ProgramCallRecorder, recordingPage } from '@hsmlab/operator-api'
 import type { CallDetails, CallingProcess, CallWatch, HasClock, HasRandom, WatchedCall } from '@hsmlab/ports'
-import {
-  type FaultState,
-  type FeedApi,
-  isFailure,
-  type ProgramCallRecorder,
-  recordingPage,
-} from '@hsmlab/protocol/local'
 import { type Api, type CallFaults, callFaults } from './call-faults.ts'
 import type { CallFeed } from './call-feed.ts'
 import { type CallMemory, callMemory } from './call-memory.ts'

@@ -2,8 +2,8 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import type { CallCursor } from '@hsmlab/operator-api'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { CallCursor } from '@hsmlab/protocol/local'
 import { callFeed, FEED_CALLS_MAX, LEASE_MILLIS } from '../src/call-feed.ts'
 
 const opened = (t: ExecutionContext) => {

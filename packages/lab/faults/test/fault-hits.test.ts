@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { type Fault, readFault } from '@hsmlab/operator-api'
 import { virtualClock, seededRandom } from '@hsmlab/ports/memory'
-import { type Fault, readFault } from '@hsmlab/protocol/local'
 import { callMemory } from '../src/call-memory.ts'
 import { faultHits } from '../src/fault-hits.ts'
 import { watchCalls } from '../src/watch-calls.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { type DeviceStorage, type Disk, subject } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { faultyHsmNode } from '../src/index.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { wholeRecording } from '@hsmlab/operator-api'
 import { seededRandom, virtualClock } from '@hsmlab/ports/memory'
-import { wholeRecording } from '@hsmlab/protocol/local'
 import { FAILED_MAX, RECORDED_MAX } from '../src/call-recorder.ts'
 import { watchCalls } from '../src/index.ts'
 import { faultsOf } from './support/faulty-services.ts'

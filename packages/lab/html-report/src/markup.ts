@@ -1,4 +1,4 @@
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 
 /** HTML or SVG that is already escaped. All other text is escaped when it is inserted. */
 export type Markup = Readonly<{ markup: string }>

@@ -1,11 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { KMS, type KmsEvent } from '@hsmlab/aws-kms'
 import { S3, type S3Event } from '@hsmlab/aws-s3'
+import { fromBase64, type Tagged, utf8Text } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { type ControlEvent, decodeControlFact } from '@hsmlab/domain/cluster'
 import { decodeHsmFact, type HsmEvent, type HsmFact, type KeyRecord } from '@hsmlab/domain/hsm'
-import { type Cause, type Fact, fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
-import { type Fault, type LogName, OWN_USER_AGENT } from '@hsmlab/protocol/local'
+import type { Cause, Fact } from '@hsmlab/event-sourcing'
+import { type Fault, type LogName, OWN_USER_AGENT } from '@hsmlab/operator-api'
 
 type Cluster = { clusterId: string }
 type Key = { handle: number; label: string; isPrivate: boolean }

@@ -4,7 +4,7 @@ import {
   type InstanceStatus,
   placesNamedBy,
   publishedLoginProblem,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { AS_ADMIN, AS_USER, isOwnInstance } from './exercises/commands.ts'
 import type { Exercise, Progress } from './progress.ts'
 

@@ -1,4 +1,3 @@
-import type { ControlMethods, EndedFault, LocalClient, LogName } from '@hsmlab/protocol/local'
 import {
   hasRegionTime,
   type Logs,
@@ -7,6 +6,7 @@ import {
   type TimeMove,
   timeMovesIn,
 } from '@hsmlab/audit/replay'
+import type { ControlMethods, EndedFault, LocalClient, LogName } from '@hsmlab/operator-api'
 import { type Action, actionsIn } from './action.ts'
 import { refusalReader } from './refusals.ts'
 import { signatureReader } from './signatures.ts'

@@ -1,4 +1,4 @@
-import type { Fault } from '@hsmlab/protocol/local'
+import type { Fault } from '@hsmlab/operator-api'
 import type { Action, Kind, ActionDetail, WhatOf } from './action.ts'
 import { byUsers } from './by-users.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlMethods, type LocalClient, OWN_USER_AGENT } from '@hsmlab/protocol/local'
+import { type ControlMethods, type LocalClient, OWN_USER_AGENT } from '@hsmlab/operator-api'
 import type { Action } from './action.ts'
 
 type Call = LocalClient<ControlMethods>['call']

@@ -1,6 +1,6 @@
-import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import { groupedCountText } from '@hsmlab/base'
 import type { History } from '@hsmlab/audit/replay'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 
 /** A piece of text in a cell. `by` is set if the text names a responsibility of the customer or of AWS. */
 export type CellText = Readonly<{ text: string; by?: 'you' | 'aws' }>

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, fromBase64 } from '@hsmlab/base'
 import { SESSION_KEYS, useFacts } from '@hsmlab/client-proxy/key-uses'
-import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
 import { payloadOf } from '@hsmlab/event-store'
 import { isUsesLog } from '@hsmlab/audit/replay'
-import type { ControlMethods, LocalClient, LogName } from '@hsmlab/protocol/local'
+import type { ControlMethods, LocalClient, LogName } from '@hsmlab/operator-api'
 import type { Action } from './action.ts'
 
 type Call = LocalClient<ControlMethods>['call']

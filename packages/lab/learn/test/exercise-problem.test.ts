@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { ClusterLogins, InstanceStatus } from '@hsmlab/protocol/local'
+import type { ClusterLogins, InstanceStatus } from '@hsmlab/operator-api'
 import { type Exercise, exerciseProblem, EXERCISES } from '../src/index.ts'
 
 type Instance = Readonly<{ zones?: string; keys?: number; changed?: string; folder?: string; slowZone?: string }>

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import type { Fault } from '@hsmlab/protocol/local'
+import type { Fault } from '@hsmlab/operator-api'
 import { type Action, EXERCISES, inOrder, progressOf, type ActionDetail } from '../src/index.ts'
 
 const [A, B, C] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as unknown as readonly [HsmId, HsmId, HsmId]

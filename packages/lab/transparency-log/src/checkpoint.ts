@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import { parseNote, type SignedNote } from './signed-note.ts'
 import type { TreeHead } from './verify-proof.ts'
 

@@ -1,4 +1,4 @@
-import { invariant, joinBytes } from '@hsmlab/event-sourcing'
+import { invariant, joinBytes } from '@hsmlab/base'
 
 /** SHA-256, with a result of 32 bytes. */
 export type Sha256 = (bytes: Uint8Array) => Uint8Array

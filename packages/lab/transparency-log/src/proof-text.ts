@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import { type NotedCheckpoint, parseCheckpoint, readCount, readHash } from './checkpoint.ts'
 
 type Hashes = ReadonlyArray<Uint8Array>

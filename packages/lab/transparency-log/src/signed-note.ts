@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { Base64Codec, equalBytes, fromBase64, joinBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { Base64Codec, equalBytes, fromBase64, joinBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Sha256 } from './merkle-tree.ts'
 
 /** A text and its signatures, in the format of C2SP's "Note" (signed-note). */

@@ -1,4 +1,4 @@
-import { invariant, joinBytes } from '@hsmlab/event-sourcing'
+import { invariant, joinBytes } from '@hsmlab/base'
 import type { MerkleTree } from './merkle-tree.ts'
 
 /** A file in the layout of C2SP's "Tiled Transparency Logs". `path` is relative to the log's folder. */

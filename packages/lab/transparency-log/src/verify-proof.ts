@@ -1,4 +1,4 @@
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { nodeHash, type Sha256 } from './merkle-tree.ts'
 
 const half = (value: number): number => Math.floor(value / 2)

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { constants, type FileHandle, mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { handOverFile, needsSync, system, withFile } from '@hsmlab/adapter-node/system'
-import { mutex, tryAsync } from '@hsmlab/event-sourcing'
+import { mutex, tryAsync } from '@hsmlab/base'
 import type { Nvram, StoreFailure } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 

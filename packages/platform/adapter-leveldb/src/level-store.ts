@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Level } from 'level'
 import { needsSync } from '@hsmlab/adapter-node/system'
-import { tryAsync } from '@hsmlab/event-sourcing'
+import { tryAsync } from '@hsmlab/base'
 import type { KeyRange, KeyValueStore, StoreEntry } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { tryAsync } from '@hsmlab/event-sourcing'
+import { tryAsync } from '@hsmlab/base'
 import type { Disk, KeyValueStore, StoreEntry, StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 import { readImage, removeLogFiles, writeImage } from './image-files.ts'

@@ -1,5 +1,5 @@
+import type { NatsAccess } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { NatsAccess } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import { Empty, headers, type NatsConnection, PermissionViolationError } from '@nats-io/transport-node'
 import { delay, openConnection } from './connection.ts'

@@ -1,5 +1,5 @@
-import { parseJson, unlessThrown } from '@hsmlab/event-sourcing'
 import * as E from 'fp-ts/lib/Either.js'
+import { parseJson, unlessThrown } from '@hsmlab/base'
 import { member } from './member.ts'
 import { nkeyOf } from './nkey.ts'
 

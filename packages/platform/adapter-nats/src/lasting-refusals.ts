@@ -1,5 +1,5 @@
+import type { FeedProblem } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { FeedProblem } from '@hsmlab/protocol/local'
 import { limitFix, limitText, type ServerRefusal } from './limits.ts'
 import { serverNameOf } from './server-name.ts'
 

@@ -1,5 +1,5 @@
+import type { NatsConnection } from '@hsmlab/operator-api'
 import { type Bus, MESSAGE_BYTES_MAX } from '@hsmlab/ports'
-import type { NatsConnection } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Connection, openConnection } from './connection.ts'
 import { type NatsFeed, noFeed, openFeed } from './feed/nats-feed.ts'

@@ -1,5 +1,5 @@
+import type { NatsAccess } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { NatsAccess } from '@hsmlab/protocol/local'
 
 /** Only the given servers are used. Servers that the cluster advertises are ignored. */
 export type NatsBusOptions = NatsAccess &

@@ -1,4 +1,4 @@
-import type { NatsConnection } from '@hsmlab/protocol/local'
+import type { NatsConnection } from '@hsmlab/operator-api'
 import { type Connection, delay } from './connection.ts'
 import { serverNameOf } from './server-name.ts'
 

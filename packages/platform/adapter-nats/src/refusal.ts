@@ -1,5 +1,5 @@
-import type { Tagged } from '@hsmlab/event-sourcing'
-import type { NatsAccess } from '@hsmlab/protocol/local'
+import type { Tagged } from '@hsmlab/base'
+import type { NatsAccess } from '@hsmlab/operator-api'
 import { expiryOf } from './creds.ts'
 import { nkeyOf } from './nkey.ts'
 

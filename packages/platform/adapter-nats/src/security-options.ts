@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { checkServerIdentity, type PeerCertificate } from 'node:tls'
-import type { NatsAccess } from '@hsmlab/protocol/local'
 import { type ConnectionOptions, credsAuthenticator, nkeyAuthenticator } from '@nats-io/transport-node'
+import type { NatsAccess } from '@hsmlab/operator-api'
 
 export type Address = Readonly<{ host: string; port: number }>
 export type TlsFiles = Readonly<{ ca?: string; cert?: string; key?: string }>

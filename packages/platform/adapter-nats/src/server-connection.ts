@@ -1,5 +1,5 @@
+import type { FeedProblem } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import type { FeedProblem } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Connection, delay, openConnection } from './connection.ts'
 import { limitProblem } from './lasting-refusals.ts'

@@ -1,4 +1,4 @@
-import { type Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import { findLimit, limitFix, limitText, type ServerRefusal } from './limits.ts'
 import { type Refusal, refusalText } from './refusal.ts'
 

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import type { Json } from './canonical-json.ts'
+import type { Json } from '@hsmlab/base'
 
 /**
  * The API call that caused a change. It is stored in the same record as the change, because the call's own record is written to another log

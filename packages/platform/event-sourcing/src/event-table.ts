@@ -1,6 +1,6 @@
 import type * as t from 'io-ts'
+import type { Message } from '@hsmlab/base'
 import { type FactCodec, factCodec } from './fact.ts'
-import type { Message } from './message.ts'
 import { eventCodec, type Upcast, versioned } from './versioned.ts'
 
 /** The current codec of each event of a log, by event type. */

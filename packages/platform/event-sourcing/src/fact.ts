@@ -1,11 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { canonicalJson, type Json } from './canonical-json.ts'
+import { canonicalJson, type Json, parseJsonBytes, quickDecoder, struct, utf8Bytes } from '@hsmlab/base'
 import { Cause } from './cause.ts'
-import { struct } from './codecs.ts'
-import { parseJsonBytes } from './parse-json.ts'
-import { quickDecoder } from './quick-decoder.ts'
-import { utf8Bytes } from './utf8.ts'
 import type { DecodeError, EventCodec } from './versioned.ts'
 
 /**

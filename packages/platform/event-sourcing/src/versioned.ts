@@ -1,8 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
-import type { Json } from './canonical-json.ts'
-import type { Message, Tagged } from './message.ts'
-import { quickDecoder } from './quick-decoder.ts'
+import { type Json, type Message, quickDecoder, type Tagged } from '@hsmlab/base'
 
 /** An event as it is stored in the log. */
 export type StoredEvent = Readonly<{ type: string; version: number; data: Json }>

@@ -1,7 +1,8 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as io from 'io-ts'
-import { tableFacts, utf8Text } from '../src/index.ts'
+import { utf8Text } from '@hsmlab/base'
+import { tableFacts } from '../src/index.ts'
 import { upcast } from '../src/versioned.ts'
 
 const Named = io.strict({ name: io.string })

@@ -1,8 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as io from 'io-ts'
+import { parseJsonBytes, quickDecoder } from '@hsmlab/base'
 import { StoredFact } from '../src/fact.ts'
-import { parseJsonBytes, quickDecoder, tableFacts } from '../src/index.ts'
+import { tableFacts } from '../src/index.ts'
 
 test('the quick decoder fits the record of a fact, with and without its optional members', (t) => {
   const { encode } = tableFacts('Counter', { Added: io.strict({ amount: io.number }) })

@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Decider, type Message, replay, type Tagged } from '../src/index.ts'
+import type { Message, Tagged } from '@hsmlab/base'
+import { type Decider, replay } from '../src/index.ts'
 import { specify } from './spec/index.ts'
 
 type Command = Message<'Deposit', { amount: number }> | Message<'Withdraw', { amount: number }>

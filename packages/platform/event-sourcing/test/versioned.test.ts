@@ -1,7 +1,8 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { eventCodec, type Message, versioned } from '../src/index.ts'
+import type { Message } from '@hsmlab/base'
+import { eventCodec, versioned } from '../src/index.ts'
 import { upcast } from '../src/versioned.ts'
 
 const LabelledV3 = t.strict({ handle: t.number, label: t.string, extractable: t.boolean })

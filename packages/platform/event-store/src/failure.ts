@@ -1,4 +1,5 @@
-import type { DecodeError, Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
+import type { DecodeError } from '@hsmlab/event-sourcing'
 import { type StoreFailure, storeReason } from '@hsmlab/ports'
 
 /**

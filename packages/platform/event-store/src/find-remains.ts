@@ -1,4 +1,4 @@
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { StoreFile } from '@hsmlab/ports'
 import { type Mark, markBytes, openMark } from './mark.ts'
 import type { LogContext } from './log-context.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { HEAD_KEY, recordKey, snapshotKey } from './layout.ts'
 import { sealMark } from './mark.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { KeyValueStore } from '@hsmlab/ports'
 import type { LogRolledBack } from './failure.ts'
 import type { LogContext } from './log-context.ts'

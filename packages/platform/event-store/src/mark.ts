@@ -1,4 +1,4 @@
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { POSITION_BYTES, readPosition, writePosition } from './layout.ts'
 import type { Head } from './record.ts'
 import { DOMAIN, HASH_BYTES, type Seal } from './seal.ts'

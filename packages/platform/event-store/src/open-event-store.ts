@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import type { Disk, KeyValueStore } from '@hsmlab/ports'
 import type { EventStore, Replay } from './event-store.ts'
 import type { OpenFailure } from './failure.ts'

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type CauseOf, type Fact, invariant, withCause } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
+import { type CauseOf, type Fact, withCause } from '@hsmlab/event-sourcing'
 import type { DiskReplacement, DiskSpace, HasClock, HasLogger, StoreFailure } from '@hsmlab/ports'
 import type { EventStore } from './event-store.ts'
 import { describeOpenFailure, mayPass, type OpenFailure, type RecordUnreadable } from './failure.ts'

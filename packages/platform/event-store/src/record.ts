@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { POSITION_BYTES, readPosition, writePosition } from './layout.ts'
 import { DOMAIN, HASH_BYTES, type HasSha256, type Mac } from './seal.ts'
 

@@ -17,7 +17,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { DiskReplacement, StoreFailure } from '@hsmlab/ports'
 import { mayPass } from './failure.ts'
 import { type Remains, createRemainsFinder, type RemainsFinder } from './find-remains.ts'

@@ -1,5 +1,5 @@
+import { equalBytes, invariant } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { equalBytes, invariant } from '@hsmlab/event-sourcing'
 
 /** SHA-256 is the only primitive that a log needs. */
 export type HasSha256 = Readonly<{ primitives: Pick<Primitives, 'sha256'> }>

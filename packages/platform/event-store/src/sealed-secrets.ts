@@ -1,5 +1,5 @@
+import { utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { HasRandom } from '@hsmlab/ports'
 
 const NONCE_BYTES = 12

@@ -1,4 +1,4 @@
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { POSITION_BYTES, readPosition, revisionOfKey, writePosition } from './layout.ts'
 import type { Head } from './record.ts'
 import { DOMAIN, HASH_BYTES, type Seal } from './seal.ts'

@@ -1,13 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import {
-  type Cause,
-  type Fact,
-  type FactCodec,
-  type OpenCauses,
-  openCauses,
-  parseJsonBytes,
-  utf8Bytes,
-} from '@hsmlab/event-sourcing'
+import { parseJsonBytes, utf8Bytes } from '@hsmlab/base'
+import { type Cause, type Fact, type FactCodec, type OpenCauses, openCauses } from '@hsmlab/event-sourcing'
 import type { Replay } from './event-store.ts'
 import type { RecordUnreadable } from './failure.ts'
 import { payloadOf } from './record.ts'

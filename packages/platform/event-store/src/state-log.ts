@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Cause, CauseOf, Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
+import type { Cause, CauseOf } from '@hsmlab/event-sourcing'
 import type { Unsubscribe } from '@hsmlab/ports'
 import type { EventStore } from './event-store.ts'
 import { describeOpenFailure, type OpenFailure, type RecordUnreadable } from './failure.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import { AFTER_RECORDS, BEFORE_RECORDS, HEAD_KEY, recordsFrom } from './layout.ts'
 import { type Seal } from './seal.ts'

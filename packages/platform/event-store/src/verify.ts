@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { LogDamaged, LogDefect } from './failure.ts'
 import { type Head, hashRecord, isWellFormed, type LogRecord, macOf, positionOf, previousHashOf } from './record.ts'
 import { type HasSha256, type Mac } from './seal.ts'

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Fact, parseJsonBytes, tableFacts } from '@hsmlab/event-sourcing'
+import { parseJsonBytes } from '@hsmlab/base'
+import { type Fact, tableFacts } from '@hsmlab/event-sourcing'
 import type { Disk, StoreOperation } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { recordKey } from '../src/layout.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { affectedText, type Capability, CAPABILITY_TITLES, effectsOf } from '../../src/local/index.ts'
+import { affectedText, type Capability, CAPABILITY_TITLES, effectsOf } from '../src/index.ts'
 
 const NAMES = Object.keys(CAPABILITY_TITLES) as ReadonlyArray<Capability['name']>
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { Fault, faultKind, faultNames, faultArguments, readFault, writtenArguments } from '../../src/local/index.ts'
+import { Fault, faultKind, faultNames, faultArguments, readFault, writtenArguments } from '../src/index.ts'
 
 test('a fault is parsed with its required and optional parameters', (t) => {
   const killed = { fault: 'kill-az', zone: 'us-east-1a' }

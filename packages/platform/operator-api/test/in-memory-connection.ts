@@ -1,4 +1,4 @@
-import type { LocalConnection, LocalPeer } from '../../src/local/index.ts'
+import type { LocalConnection, LocalPeer } from '../src/index.ts'
 
 /** The two ends of an in-memory connection. Data is delivered in order, in the next microtask. */
 export const connectionPair = (): Readonly<{

@@ -1,6 +1,6 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
-import { lineReader } from '../../src/local/line-reader.ts'
+import { lineReader } from '../src/wire/line-reader.ts'
 
 const line = fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\n'))
 

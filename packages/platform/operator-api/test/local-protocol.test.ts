@@ -2,7 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import { fc, testProp } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { type EventSink, type LocalHandlers, localClient, serveLocal } from '../../src/local/index.ts'
+import { type EventSink, type LocalHandlers, localClient, serveLocal } from '../src/index.ts'
 import { connectionPair } from './in-memory-connection.ts'
 
 const METHODS = {

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
-import { STATE_EVENT_BYTES_MAX } from '../../src/local/control-methods.ts'
-import { logHandlers } from '../../src/local/log-handlers.ts'
+import { type Base64, fromBase64 } from '@hsmlab/base'
+import { STATE_EVENT_BYTES_MAX } from '../src/methods/control-methods.ts'
+import { logHandlers } from '../src/handlers/log-handlers.ts'
 
 test('a state in parts is encoded between pauses, and is sent whole with its digest', async (t) => {
   const parts = [...Array.from({ length: 20 }, (_, i) => `${i}ü`.repeat(20_000)), 'x'.repeat(600_000), 'end']

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { type Loss, lossHeading, lossLines } from '../../src/local/losses.ts'
+import { type Loss, lossHeading, lossLines } from '../src/faults/losses.ts'
 
 const key = (label: string): Loss => ({ kind: 'key', clusterId: 'cluster-a', handle: '0x1', label })
 

@@ -1,6 +1,6 @@
 import test from 'ava'
-import type { Metric } from '../../src/local/metric-methods.ts'
-import { metricsRoute } from '../../src/local/metrics-route.ts'
+import type { Metric } from '../src/methods/metric-methods.ts'
+import { metricsRoute } from '../src/metrics/metrics-route.ts'
 
 const gauge = (name: string, labels: Readonly<Record<string, string>>, value: number): Metric => ({
   name,

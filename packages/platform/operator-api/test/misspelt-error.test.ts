@@ -1,5 +1,5 @@
 import test from 'ava'
-import { misspeltError } from '../../src/local/misspelt-error.ts'
+import { misspeltError } from '../src/faults/misspelt-error.ts'
 
 test('a near miss of an AWS error gets a suggestion, and other codes get none', (t) => {
   const warningFor = (error: string) => misspeltError({ error }, ['DisabledException'])

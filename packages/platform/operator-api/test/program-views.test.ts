@@ -1,5 +1,5 @@
 import test from 'ava'
-import { awsProgramName, errorKindOf, programName } from '../src/local/index.ts'
+import { awsProgramName, errorKindOf, programName } from '../src/index.ts'
 
 test('the same code is a failure or not, depending on the call', (t) => {
   for (const line of [

@@ -1,9 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { fingerprintOf, hasFingerprint } from '../../src/local/ciphertext-fingerprint.ts'
-import { LOCAL_LINE_SIZE_MAX } from '../../src/local/line-reader.ts'
-import { recordingPage, wholeRecording } from '../../src/local/recording-methods.ts'
+import { utf8Bytes } from '@hsmlab/base'
+import { fingerprintOf, hasFingerprint } from '../src/calls/ciphertext-fingerprint.ts'
+import { LOCAL_LINE_SIZE_MAX } from '../src/wire/line-reader.ts'
+import { recordingPage, wholeRecording } from '../src/methods/recording-methods.ts'
 
 test('a fingerprint finds the last 16 bytes of a ciphertext at any offset', (t) => {
   const tail = 'aa23456789abcdef'

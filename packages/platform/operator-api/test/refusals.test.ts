@@ -1,5 +1,5 @@
 import test from 'ava'
-import { latestRefusals, mergedCauses, probesLines, refusalSummary } from '../../src/local/index.ts'
+import { latestRefusals, mergedCauses, probesLines, refusalSummary } from '../src/index.ts'
 
 const refusal = (cause: string) => ({ client: 'AWS', call: 'kms:Decrypt', code: 'AccessDenied', cause }) as const
 

@@ -9,7 +9,7 @@ import {
   remoteApi,
   serveLocal,
   type ServiceApi,
-} from '../../src/local/index.ts'
+} from '../src/index.ts'
 import { connectionPair } from './in-memory-connection.ts'
 
 const METHODS = {

@@ -1,5 +1,5 @@
 import { fc, testProp } from '@fast-check/ava'
-import { addTraffic, binMillis, latencyBin } from '../../src/local/index.ts'
+import { addTraffic, binMillis, latencyBin } from '../src/index.ts'
 
 const millis = fc.double({ min: 0.016, max: 16_000, noNaN: true })
 const counts = fc.array(fc.nat(9), { maxLength: 12 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { unknownAction } from '../../src/local/unknown-action.ts'
+import { unknownAction } from '../src/faults/unknown-action.ts'
 
 const ACTIONS = ['cloudhsm:CreateHsm', 'cloudhsm:DescribeClusters', 'kms:Decrypt', 'kms:Encrypt']
 

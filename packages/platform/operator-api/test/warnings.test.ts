@@ -1,8 +1,7 @@
 import test from 'ava'
 import { LANE_SIZE } from '@hsmlab/domain'
-import type { HsmDescription } from '../../src/control/commands.ts'
-import { limitSharesOf } from '../../src/control/lifetime-limits.ts'
-import { bytesText, diskText, isDiskLow, openFileWarnings, warningsOf } from '../../src/local/warnings.ts'
+import { type HsmDescription, limitSharesOf } from '@hsmlab/protocol'
+import { bytesText, diskText, isDiskLow, openFileWarnings, warningsOf } from '../src/status/warnings.ts'
 
 const hsm = (facts: Partial<HsmDescription>, name = 'a') =>
   ({ hsmId: `hsm-${name}`, clusterId: 'cluster-a', keys: 0, ...facts }) as HsmDescription

@@ -1,6 +1,6 @@
 import type { Either } from 'fp-ts/lib/Either.js'
+import type { Tagged } from '@hsmlab/base'
 import type { Checksum } from '@hsmlab/crypto'
-import type { Tagged } from '@hsmlab/event-sourcing'
 
 /** A dot-separated name without wildcards, as NATS subjects: `[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*`. */
 export type Subject = string & { readonly Subject: unique symbol }

@@ -1,5 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 
 /** Identifies the text that an error refers to. */
 export type CertificateRole = 'SignedCert' | 'TrustAnchor' | 'ClusterCsr'

@@ -1,5 +1,5 @@
-import type { Tagged } from '@hsmlab/event-sourcing'
 import type { Either } from 'fp-ts/lib/Either.js'
+import type { Tagged } from '@hsmlab/base'
 
 /** `message` is shown to the database's owner. It gives the cause and, if possible, a fix. */
 export type DatabaseFailure = Tagged<'DatabaseFailed', { message: string }>

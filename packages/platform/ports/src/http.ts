@@ -1,4 +1,4 @@
-import { joinBytes } from '@hsmlab/event-sourcing'
+import { joinBytes } from '@hsmlab/base'
 import type { LocalUser } from './local-user.ts'
 
 /** The request line and headers. Header names are in lower case. */

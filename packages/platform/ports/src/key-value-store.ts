@@ -1,5 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 
 /** A store failure. After any failed write, the store's content is unknown until it is reopened and verified. `reason` is the system's error for users, and never quotes data. */
 export type StoreFailure =

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import type { AuditHandle, AuditReader } from '@hsmlab/protocol/local'
+import type { AuditHandle, AuditReader } from '@hsmlab/operator-api'
 import type { AuditSink } from '../audit-sink.ts'
 import { sinkPositions } from '../state.ts'
 

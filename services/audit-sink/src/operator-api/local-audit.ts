@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { describeReadFailure } from '@hsmlab/event-store'
-import type { AuditRange, AuditReader } from '@hsmlab/protocol/local'
+import type { AuditRange, AuditReader } from '@hsmlab/operator-api'
 import type { AuditSink } from '../audit-sink.ts'
 
 type ReadableSink = Pick<AuditSink, 'flush' | 'read' | 'streams'>

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { oneOf, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 /** The log in which the client proxy counts the uses of keys, their disclosures, and refused changes. CloudHSM has no such log. */
 export const KEY_USES_LOG = 'key-uses'

@@ -7,8 +7,8 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { countText, mutex } from '@hsmlab/base'
 import type { UseCounter } from '@hsmlab/client'
-import { countText, mutex } from '@hsmlab/event-sourcing'
 import {
   describeOpenFailure,
   type LogTrouble,
@@ -16,9 +16,9 @@ import {
   type OpenFailure,
   type RecordUnreadable,
 } from '@hsmlab/event-store'
+import type { LogProblem } from '@hsmlab/operator-api'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { inTime, type RunMarker } from '@hsmlab/ports'
-import type { LogProblem } from '@hsmlab/protocol/local'
 import { KEY_USES_LOG, RECORDING_BEGAN, type UseEvent } from './events.ts'
 import { usesLossText } from './loss-text.ts'
 import { type DroppedUses, openCounts } from './open-counts.ts'

@@ -1,4 +1,4 @@
-import { countText, isoTime } from '@hsmlab/event-sourcing'
+import { countText, isoTime } from '@hsmlab/base'
 import type { NoticedLoss } from './open-use-log.ts'
 
 /** Describes which uses may be missing, when the loss was detected, and its cause. */

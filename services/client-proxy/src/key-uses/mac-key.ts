@@ -1,6 +1,6 @@
+import { fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import type { ClientProxyKeys } from '@hsmlab/protocol/local'
+import type { ClientProxyKeys } from '@hsmlab/operator-api'
 
 const KEY_BYTES = 32
 

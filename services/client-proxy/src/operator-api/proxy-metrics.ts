@@ -1,6 +1,6 @@
 import type { RefusedCalls } from '@hsmlab/client'
+import { binMillis } from '@hsmlab/operator-api'
 import type { Metric, MetricSample } from '@hsmlab/ports'
-import { binMillis } from '@hsmlab/protocol/local'
 import type { ProxyOperation } from '../client-proxy.ts'
 
 /** Every fourth latency bin ends a bucket, so each bucket is twice as long as the one before. */

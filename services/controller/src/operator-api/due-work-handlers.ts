@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { DueWorkMethods, ServiceApi } from '@hsmlab/operator-api'
 import type { DueWork } from '@hsmlab/ports'
-import type { DueWorkMethods, ServiceApi } from '@hsmlab/protocol/local'
 
 /** The calls by which the operator reads and advances the time of a service in this process. */
 export const dueWorkHandlers = (dueWork: DueWork): ServiceApi<DueWorkMethods> => ({

@@ -2,7 +2,6 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, isClone, stateOf } from '@hsmlab/domain/cluster'
 import { readStore } from '@hsmlab/event-store'
-import { backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import {
   type ClusterSummary,
   CONTROLLER_METHODS,
@@ -12,7 +11,8 @@ import {
   logHandlers,
   type LogOwner,
   type LogProblem,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import type { Controller } from '../controller.ts'
 import { dueWorkHandlers } from './due-work-handlers.ts'
 import { replacementHandlers } from './replacement-handlers.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import { allClusters, successorOf } from '@hsmlab/domain/cluster'
-import type { ControllerHandle } from '@hsmlab/protocol/local'
+import type { ControllerHandle } from '@hsmlab/operator-api'
 import type { Controller } from '../controller.ts'
 import type { ControllerRefusal } from '../refusal.ts'
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId } from '@hsmlab/domain'
 import type { Cluster, AccountRegion } from '@hsmlab/domain/cluster'
-import { invariant } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier, Disk, HasBus, HasClock, HasCryptoEngine, HasLogger, HasRandom } from '@hsmlab/ports'
 import type { IdentityCertificates } from '@hsmlab/protocol'
 import type { Controller } from '../../src/controller.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { concatBytes } from '@noble/hashes/utils.js'
+import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { HsmId, AvailabilityZone, ClusterId } from '@hsmlab/domain'
-import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { X25519KeyPair } from '@hsmlab/crypto'
 import type { HasBus, HasCryptoEngine, HasLogger, HasRandom } from '@hsmlab/ports'
 import {

@@ -8,10 +8,10 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { Base64Codec, canonicalJson, parseJsonBytes, quickDecoder, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { openBackup, persistentBackupKey, sealBackup } from '@hsmlab/crypto'
 import { BackupIdCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 import { CertificateRecord, KeyRecord, MtlsPolicy, QuorumPolicy, Tombstone, UserRecordCodec } from '@hsmlab/domain/hsm'
-import { Base64Codec, canonicalJson, parseJsonBytes, quickDecoder, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { joinInSlices, sleep } from '@hsmlab/ports'
 import { byteReader, byteWriter } from '@hsmlab/protocol'
 import type { HsmEnv } from '../device/hsm-env.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import type { KeyMaterial } from '@hsmlab/crypto'
 import { HSM_RETURN, type HsmEvent, type HsmIdentity } from '@hsmlab/domain/hsm'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { sleep } from '@hsmlab/ports'
 import { BACKUP_SIZE_MAX, backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import { readBackup, writeBackup } from './backup.ts'

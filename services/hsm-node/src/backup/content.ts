@@ -1,6 +1,6 @@
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import { decodeKeyMaterial, type KeyMaterial } from '@hsmlab/crypto'
 import type { HsmEvent, HsmState, UserRecord } from '@hsmlab/domain/hsm'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { BackupContent, OpenedBackup } from './backup.ts'
 import { bySync } from '../keys/insert.ts'
 import { PURPOSE, type Sealer } from '../keys/sealer.ts'

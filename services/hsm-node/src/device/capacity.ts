@@ -1,7 +1,7 @@
+import { fromBase64 } from '@hsmlab/base'
 import { curveOfEcParams, CURVES } from '@hsmlab/crypto'
 import type { FixedAttributes } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { CKM } from '@hsmlab/pkcs11'
 import { type Clock, sleep } from '@hsmlab/ports'
 import { decodeCryptoRequest, operationOf, OPERATIONS, type SessionRequest } from '@hsmlab/protocol'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import type { HasRandom, Nvram, StoreFailure } from '@hsmlab/ports'
 
 const KEY_SIZE = 32

@@ -1,5 +1,5 @@
+import type { mutex } from '@hsmlab/base'
 import type { ClusterMode } from '@hsmlab/crypto'
-import type { mutex } from '@hsmlab/event-sourcing'
 import type { HandleAllocator } from '../keys/handle-allocator.ts'
 import type { HsmEnv } from './hsm-env.ts'
 import type { HsmLog } from '../log/hsm-log.ts'

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { type Tagged, toBase64, utf8Bytes } from '@hsmlab/base'
 import { encodeHsmFact, type HsmEvent, type HsmIdentity, type HsmProvisioned } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
-import { type DecodeError, type Tagged, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import type { DecodeError } from '@hsmlab/event-sourcing'
 import type { ControlReplyOf, ControlRequestOf } from '@hsmlab/protocol'
 import {
   type EventStore,

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { HasCryptoEngine } from '@hsmlab/ports'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import {
   type CryptoEngine,
   decodeKeyMaterial,
@@ -6,7 +7,6 @@ import {
   encodeKeyMaterial,
   type KeyMaterial,
 } from '@hsmlab/crypto'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { staticKeyStatement } from '@hsmlab/protocol'
 import type { HsmSettings } from '../device/hsm-env.ts'

@@ -1,7 +1,7 @@
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import { checkValue, type CryptoEngine, curveOfEcParams, ecPointOf, ed25519OfSpki } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { FixedAttributes, KeyRecord } from '@hsmlab/domain/hsm'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { wipe } from './key-material.ts'
 import type { MaskingKey } from './masking-key.ts'
 

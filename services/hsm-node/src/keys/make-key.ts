@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import { materialOf } from '@hsmlab/crypto'
 import {
   type KeyQuorum,
@@ -13,7 +14,6 @@ import {
   withValue,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
-import { invariant } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { UnsealedKey } from './masking-key.ts'

@@ -1,3 +1,4 @@
+import { type Base64, canonicalJson, equalBytes, fromBase64, invariant, toBase64, utf8Bytes } from '@hsmlab/base'
 import {
   type CryptoEngine,
   encodeKeyMaterial,
@@ -22,15 +23,6 @@ import {
   type Tombstone,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Stamp, Username } from '@hsmlab/domain'
-import {
-  type Base64,
-  canonicalJson,
-  equalBytes,
-  fromBase64,
-  invariant,
-  toBase64,
-  utf8Bytes,
-} from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { type Sealer, sealerUnder } from './sealer.ts'
 

@@ -1,5 +1,5 @@
+import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AesGcm, CryptoEngine } from '@hsmlab/crypto'
-import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 
 const NONCE_SIZE = 12

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { canonicalJson, joinBytes, parseJson, utf8Bytes, utf8Text } from '@hsmlab/base'
 import {
   AuditHead,
   canonicalHsmStateParts,
@@ -10,7 +11,6 @@ import {
   unpackKeys,
 } from '@hsmlab/domain/hsm'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { canonicalJson, joinBytes, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { type Clock, sleep } from '@hsmlab/ports'
 
 /** The progress of the audit log: its first `position` events led to `cursor` and `head`. */

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Tagged } from '@hsmlab/base'
 import { decodeHsmFact, type HsmFact } from '@hsmlab/domain/hsm'
-import type { DecodeError, Tagged } from '@hsmlab/event-sourcing'
+import type { DecodeError } from '@hsmlab/event-sourcing'
 import { type EventStore, type ReadFailure, payloadOf } from '@hsmlab/event-store'
 
 /** The log has an event that this version cannot read. The HSM then serves nothing. */

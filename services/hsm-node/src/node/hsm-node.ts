@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import type { X25519KeyPair } from '@hsmlab/crypto'
 import { type AvailabilityZone, type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { type DeviceStorage, joinInSlices, sha256InSlices } from '@hsmlab/ports'
 import type { ControlRefusal, HsmDescription } from '@hsmlab/protocol'
 import { type ControlHandlers, serveControl } from '@hsmlab/control-channel'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import type { DeviceStorage } from '@hsmlab/ports'
 import type { ControlNotification, ControlRefusal, ControlRequestOf, HsmDescription } from '@hsmlab/protocol'
 import { zoneAddresses } from './addresses.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { CERTIFICATE_CONSTANTS, type CertificateRecord, type ObjectAttributes } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { HasCryptoEngine } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import { decodeKeyMaterial } from '@hsmlab/crypto'
 import {
   decideBroughtChange,
@@ -10,7 +11,6 @@ import {
   type KeyRecord,
 } from '@hsmlab/domain/hsm'
 import type { Stamp } from '@hsmlab/domain'
-import { invariant } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { RequestOf } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'

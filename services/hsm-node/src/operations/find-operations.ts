@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { KeyHandle } from '@hsmlab/domain'
 import {
   type KeyRecord,
@@ -11,7 +12,6 @@ import {
   sharedWith,
   visibility,
 } from '@hsmlab/domain/hsm'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import type { KeyView, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import { certificateView } from './certificate-view.ts'
 import type { HsmCore } from '../device/hsm-core.ts'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import {
   decideDeregisterTrustAnchor,
   decideRegisterTrustAnchor,
@@ -6,7 +7,6 @@ import {
   mtlsPolicyOf,
   type TrustAnchor,
 } from '@hsmlab/domain/hsm'
-import { fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import { ClientProof, clientStatement, ListenerIdentity, listenerStatement } from '@hsmlab/protocol'
 import type { Admission } from '../channel/channel-server.ts'

@@ -1,5 +1,5 @@
+import { toBase64 } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/crypto'
-import { toBase64 } from '@hsmlab/event-sourcing'
 
 /** The oldest entry makes room for a new one. Its password then costs one hash again. */
 export const CACHED_PASSWORDS_MAX = 4096

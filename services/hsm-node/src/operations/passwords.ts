@@ -1,3 +1,4 @@
+import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import {
   isPassword,
   noOnesVerifier,
@@ -6,9 +7,8 @@ import {
   type PasswordVerifier,
 } from '@hsmlab/crypto'
 import { isLocked, type SealedVerifier, type UserRecord } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import type { LoginState } from '@hsmlab/operator-api'
 import { byteReader, byteWriter, type Role } from '@hsmlab/protocol'
-import type { LoginState } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { PURPOSE } from '../keys/sealer.ts'
 

@@ -1,6 +1,6 @@
+import type { Base64 } from '@hsmlab/base'
 import type { Username } from '@hsmlab/domain'
 import type { Approval, Caller, HsmDecision, QuorumService } from '@hsmlab/domain/hsm'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import type * as E from 'fp-ts/lib/Either.js'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import {
   adoptionRefusal,
   compareReplicas,
@@ -6,7 +7,6 @@ import {
   replicableUser,
   UserRecordCodec,
 } from '@hsmlab/domain/hsm'
-import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import { openedUser, resealedUser } from '../backup/content.ts'
 import { entryAt, insertRecord } from '../keys/insert.ts'

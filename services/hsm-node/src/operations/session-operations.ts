@@ -13,9 +13,9 @@ import {
   type SealedVerifier,
 } from '@hsmlab/domain/hsm'
 import { type CommandId, UsernameCodec, CommandIdCodec, type Username } from '@hsmlab/domain'
+import { LOGIN_CAUSES } from '@hsmlab/operator-api'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import { type PasswordRequest, userView } from '@hsmlab/protocol'
-import { LOGIN_CAUSES } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { checkPassword, hashPassword, isPasswordAllowed, isPublished, pretendToCheck } from './passwords.ts'
 import { approvedCaller, commitApproved } from './quorum-tokens.ts'

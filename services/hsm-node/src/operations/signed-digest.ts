@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, fromBase64 } from '@hsmlab/base'
 import { digestInfo, materialOf } from '@hsmlab/crypto'
-import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { HasCryptoEngine } from '@hsmlab/ports'
 

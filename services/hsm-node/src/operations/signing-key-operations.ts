@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { decideRegisterQuorumKey, type UserRecord } from '@hsmlab/domain/hsm'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import type { SecondFactor } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import {
   APPROVAL_NONCE_SIZE,
   APPROVAL_REQUIRED,
@@ -11,10 +12,9 @@ import {
   visibility,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import type { HeldToken } from '@hsmlab/operator-api'
 import { refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { ApprovalSignature, RequestOf } from '@hsmlab/protocol'
-import type { HeldToken } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { visibleKey } from '../keys/key-use-checks.ts'
 import type { UsableKey } from '../keys/open-keys.ts'

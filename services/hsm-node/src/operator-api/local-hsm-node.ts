@@ -1,9 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { mutex } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
-import { mutex } from '@hsmlab/event-sourcing'
 import { rollBackStore } from '@hsmlab/event-store'
-import { type Clock, type DeviceStorage, sleep, type StoreFailure } from '@hsmlab/ports'
-import type { HsmDescription } from '@hsmlab/protocol'
 import {
   type CallResult,
   faultHandlers,
@@ -12,7 +10,9 @@ import {
   type HsmNodeHandle,
   isFaultWith,
   logHandlers,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, type DeviceStorage, sleep, type StoreFailure } from '@hsmlab/ports'
+import type { HsmDescription } from '@hsmlab/protocol'
 import { readDeviceKeys } from '../device/device-key.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
 import { type HsmNode, type HsmNodeOptions, startHsmNode } from '../node/hsm-node.ts'

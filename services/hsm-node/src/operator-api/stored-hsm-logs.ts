@@ -1,9 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, toBase64 } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import { type Base64, toBase64 } from '@hsmlab/event-sourcing'
 import { describeOpenFailure, inspectLog } from '@hsmlab/event-store'
-import type { DeviceStorage } from '@hsmlab/ports'
 import {
   type CallResult,
   type HsmNodeHandle,
@@ -11,7 +10,8 @@ import {
   LOG_EVENT_RECORDS_MAX,
   type LogName,
   type LogOwner,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { DeviceStorage } from '@hsmlab/ports'
 import { readDeviceKeys } from '../device/device-key.ts'
 
 export type StoredHsmsDeps = Readonly<{

@@ -1,5 +1,5 @@
+import { canonicalJson, decodeJson, utf8Bytes } from '@hsmlab/base'
 import type { HsmIdentity, HsmState } from '@hsmlab/domain/hsm'
-import { canonicalJson, decodeJson, utf8Bytes } from '@hsmlab/event-sourcing'
 import { HsmHello, Membership } from '@hsmlab/protocol'
 
 /** `undefined`: the text is not a valid membership. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes, fromBase64 } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
-import { equalBytes, fromBase64 } from '@hsmlab/event-sourcing'
 import { type Bus, subject } from '@hsmlab/ports'
 import {
   decodeLogRun,

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { loggedEvents } from '../raw-channel.ts'
 import { realCluster } from '../real-cluster.ts'
 import { right } from './key-steps.ts'

@@ -1,11 +1,11 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CallTracker, CallNotes } from '@hsmlab/client'
 import { ecParams } from '@hsmlab/crypto'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { latestRefusals } from '@hsmlab/operator-api'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { memoryDisk } from '@hsmlab/ports/memory'
-import { latestRefusals } from '@hsmlab/protocol/local'
 import { realCluster } from '../real-cluster.ts'
 
 const CURVE = toBase64(ecParams('secp256r1'))

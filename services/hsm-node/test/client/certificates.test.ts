@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CertificateTemplate } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { digests, right } from './key-steps.ts'
 import { realCluster } from '../real-cluster.ts'
 

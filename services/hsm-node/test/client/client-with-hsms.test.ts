@@ -1,9 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Application } from '@hsmlab/client'
 import { ecParams } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
-import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { realCluster } from '../real-cluster.ts'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { STRICT } from '@hsmlab/ports'
 import { BLOCK, DATA_KEY, digests, ECB, makeAes, right } from './key-steps.ts'
 import { type RealCluster, realCluster } from '../real-cluster.ts'

@@ -1,7 +1,7 @@
 import { constants, createHash, generateKeyPairSync, privateEncrypt } from 'node:crypto'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import { digestInfo } from '@hsmlab/crypto'
 import type { Username } from '@hsmlab/domain'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 
 /** A user with an RSA key outside the HSM, implemented with Node's crypto. */
 export type Signer = Readonly<{ username: Username; publicKey: Base64; sign: (digest: Uint8Array) => Base64 }>

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isObject, parseJson, utf8Text } from '@hsmlab/event-sourcing'
-import { type HttpHandler, type HttpIncoming, type HttpResponse, readWhole } from '@hsmlab/ports'
+import { isObject, parseJson, utf8Text } from '@hsmlab/base'
 import {
   API_OPERATIONS,
   type ApiOperation,
@@ -11,7 +10,8 @@ import {
   OPENAPI_PATH,
   openApiDescription,
   valueFromArgument,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type HttpHandler, type HttpIncoming, type HttpResponse, readWhole } from '@hsmlab/ports'
 import { hasToken, isFromOtherOrigin, isInTheClear, type PeerAt, TLS_REQUIRED } from '../console/guard.ts'
 import { type ApiError, apiOperations, type RequestValues, invalid } from './operations.ts'
 

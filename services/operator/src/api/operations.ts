@@ -19,7 +19,7 @@ import {
   revisionOf,
   type WorkDone,
   writtenArguments,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 /** The values of a request, from its path, its query or its body. */
 export type RequestValues = Readonly<Record<string, unknown>>

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { CallResult, ControlMethods, LocalHandlers, RegionTime, ServiceApis } from '@hsmlab/operator-api'
 import { type Clock, inTime } from '@hsmlab/ports'
-import type { CallResult, ControlMethods, LocalHandlers, RegionTime, ServiceApis } from '@hsmlab/protocol/local'
 import { type DueWorkHandle, forward, nextDateIn, nowIn, timesOf } from './forward.ts'
 
 /** Concurrent commands would run scheduled work out of order. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { CallResult, DueWorkMethods, ResultOf, ServiceApi, WorkDone } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import type { CallResult, DueWorkMethods, ResultOf, ServiceApi, WorkDone } from '@hsmlab/protocol/local'
 
 type DueTime = ResultOf<DueWorkMethods['dueTime']>
 

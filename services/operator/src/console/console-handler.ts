@@ -1,5 +1,18 @@
 import * as t from 'io-ts'
-import { joinBytes, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { joinBytes, parseJson, utf8Bytes, utf8Text } from '@hsmlab/base'
+import {
+  CA_PATH,
+  CALL_PATH,
+  CONTROL_METHODS,
+  type ControlMethods,
+  HEARTBEAT_MILLIS,
+  LOCAL_LINE_SIZE_MAX,
+  type LocalHandlers,
+  type LocalMethods,
+  LOGIN_PATH,
+  serveLocal,
+  VERSION_HEADER,
+} from '@hsmlab/operator-api'
 import {
   type Clock,
   type HttpHandler,
@@ -10,19 +23,6 @@ import {
   type Random,
   readWhole,
 } from '@hsmlab/ports'
-import {
-  CA_PATH,
-  CALL_PATH,
-  CONTROL_METHODS,
-  type ControlMethods,
-  HEARTBEAT_MILLIS,
-  LOCAL_LINE_SIZE_MAX,
-  type LocalMethods,
-  type LocalHandlers,
-  LOGIN_PATH,
-  serveLocal,
-  VERSION_HEADER,
-} from '@hsmlab/protocol/local'
 import { apiHandler } from '../api/api-handler.ts'
 import { type LoginCodes, loginCodes } from './login-codes.ts'
 import { replyStream } from './reply-stream.ts'

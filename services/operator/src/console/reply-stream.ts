@@ -1,5 +1,5 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { LocalConnection } from '@hsmlab/protocol/local'
+import { utf8Bytes } from '@hsmlab/base'
+import type { LocalConnection } from '@hsmlab/operator-api'
 
 /** A streaming response. Lines sent on `connection` are read from `body`, with backpressure. */
 export type ReplyStream = Readonly<{

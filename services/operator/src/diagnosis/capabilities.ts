@@ -1,14 +1,14 @@
+import { andList } from '@hsmlab/base'
 import { areEnoughHsms } from '@hsmlab/client'
 import { KEY_STORE_NEEDS } from '@hsmlab/domain'
-import { andList } from '@hsmlab/event-sourcing'
-import { CLIENT_TOOLS } from '@hsmlab/ports'
 import {
   type CallTraits,
   type Capability,
   componentsNeededBy,
   type ComponentState,
   type Observation,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { CLIENT_TOOLS } from '@hsmlab/ports'
 import { descriptionOf, type Evidence, isActivated, type KnownHsm, type ServiceEvidence } from './evidence.ts'
 
 type Verdict = Omit<Capability, 'name'>

@@ -1,6 +1,6 @@
 /** The fixes for containers. */
 
-import type { Diagnosis, OutageCause } from '@hsmlab/protocol/local'
+import type { Diagnosis, OutageCause } from '@hsmlab/operator-api'
 import type { Cause, RawDiagnosis } from './evidence.ts'
 import { containersOf, type Fix, fixText } from './fix.ts'
 import type { Monitor } from './monitor.ts'

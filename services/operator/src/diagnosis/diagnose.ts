@@ -14,8 +14,8 @@
  * Services need some seconds to follow a change of NATS. In that time, the components that steps 3 and 4 would blame are only `waiting`.
  */
 
-import { andList } from '@hsmlab/event-sourcing'
-import { type ComponentState, type Diagnosis, isAtFault } from '@hsmlab/protocol/local'
+import { andList } from '@hsmlab/base'
+import { type ComponentState, type Diagnosis, isAtFault } from '@hsmlab/operator-api'
 import { capabilitiesOf } from './capabilities.ts'
 import {
   descriptionOf,

@@ -1,6 +1,6 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
+import type { ComponentState, Diagnosis, ExpectedHsm, Observation, OutageCause } from '@hsmlab/operator-api'
 import { type HsmDescription, isRunning } from '@hsmlab/protocol'
-import type { ComponentState, Diagnosis, ExpectedHsm, Observation, OutageCause } from '@hsmlab/protocol/local'
 import type { Fix } from './fix.ts'
 
 export type ServiceIdentity = Readonly<{

@@ -6,7 +6,7 @@ import {
   type Refusal,
   type RefusalMethods,
   type ResultOf,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { Monitor } from './monitor.ts'
 
 type Refusals = ResultOf<RefusalMethods['refusals']>

@@ -1,4 +1,4 @@
-import { composeCommand, shellWord } from '@hsmlab/user-files'
+import { composeCommand, shellWord } from '@hsmlab/base'
 
 /** `docker compose start` and a plain `up` follow `depends_on`, so they would end other outages too. */
 const UP = 'up -d --no-deps'

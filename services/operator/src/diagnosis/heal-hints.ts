@@ -1,4 +1,4 @@
-import { type ActiveFault, type ComponentState, type Fault, placesNamedBy, storedName } from '@hsmlab/protocol/local'
+import { type ActiveFault, type ComponentState, type Fault, placesNamedBy, storedName } from '@hsmlab/operator-api'
 import type { Cause, RawDiagnosis } from './evidence.ts'
 import { containersOf } from './fix.ts'
 

@@ -7,8 +7,8 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { inSteps, type Observe } from '@hsmlab/faults'
+import { type ActiveFault, type Diagnosis, type Fault, type OutageCause, placesNamedBy } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import { type ActiveFault, type Diagnosis, type Fault, type OutageCause, placesNamedBy } from '@hsmlab/protocol/local'
 import { type Journal, memoryJournal } from '../journal/journal.ts'
 import { CONFIRMATION_MILLIS, outageRecorder } from '../journal/outage-recorder.ts'
 import { diagnose } from './diagnose.ts'

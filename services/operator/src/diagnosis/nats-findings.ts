@@ -1,5 +1,5 @@
-import { andList } from '@hsmlab/event-sourcing'
-import type { Diagnosis, FeedProblem } from '@hsmlab/protocol/local'
+import { andList } from '@hsmlab/base'
+import type { Diagnosis, FeedProblem } from '@hsmlab/operator-api'
 import { reconnectHint, restartHint } from './container-hints.ts'
 import { type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
 import type { Fix } from './fix.ts'

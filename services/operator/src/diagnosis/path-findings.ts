@@ -1,4 +1,4 @@
-import { andList } from '@hsmlab/event-sourcing'
+import { andList } from '@hsmlab/base'
 import { type Evidence, type Finding, nodeOf } from './evidence.ts'
 import { orLossyLink } from './nats-findings.ts'
 

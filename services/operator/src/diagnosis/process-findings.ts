@@ -1,4 +1,4 @@
-import { andList } from '@hsmlab/event-sourcing'
+import { andList } from '@hsmlab/base'
 import { isRunning } from '@hsmlab/protocol'
 import { reconnectHint, restartHint, resumeHint, startHint } from './container-hints.ts'
 import { descriptionOf, type Evidence, type Finding, nodeOf, type ServiceEvidence } from './evidence.ts'

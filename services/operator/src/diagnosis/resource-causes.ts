@@ -3,7 +3,7 @@
  * process that refuses connections. They are part of the status, but the operator's log does not record them as outages.
  */
 
-import { andList } from '@hsmlab/event-sourcing'
+import { andList, awsCommand } from '@hsmlab/base'
 import {
   type Capability,
   CAPABILITY_TITLES,
@@ -15,8 +15,7 @@ import {
   type OpenFiles,
   openFilesText,
   type OutageCause,
-} from '@hsmlab/protocol/local'
-import { awsCommand } from '@hsmlab/user-files'
+} from '@hsmlab/operator-api'
 
 type Name = Capability['name']
 type Cluster = Pick<ClusterStatus, 'clusterId' | 'state' | 'restoringBackupId'> &

@@ -9,7 +9,7 @@ import {
   isAtFault,
   type NamedProgram,
   OUT_OF_CONTROLLERS_REACH,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 /** Adds the diagnosis to a status. The controller and the client proxy blame every HSM that they cannot reach, so their texts are corrected. */
 export const withDiagnosis = (status: InstanceStatus, diagnosis: Diagnosis): InstanceStatus => {

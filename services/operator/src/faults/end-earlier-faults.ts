@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { HsmNodeHandle, ServiceApis, ServiceHandle } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import type { HsmNodeHandle, ServiceApis, ServiceHandle } from '@hsmlab/protocol/local'
 import type { Chaos } from './fault-control.ts'
 
 type Targets = Pick<ServiceApis, 'hsmNodes' | 'controller'> & Readonly<{ services: ReadonlyArray<ServiceHandle> }>

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { mutex } from '@hsmlab/base'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import { mutex } from '@hsmlab/event-sourcing'
-import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type ActiveFault,
   type CallResult,
@@ -24,7 +23,8 @@ import {
   type ServiceHandle,
   storedName,
   unknownAction,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, inTime } from '@hsmlab/ports'
 import type { KilledTargets } from '../clusters-status.ts'
 import { endedFaultsIn, recordRestored } from '../journal/fault-records.ts'
 import { type Journal, memoryJournal } from '../journal/journal.ts'

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type ControllerHandle,
   type Fault,
@@ -10,7 +9,8 @@ import {
   type LocalError,
   placesNamedBy,
   type ServiceHandle,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, inTime } from '@hsmlab/ports'
 import type { HsmSummary } from '../services.ts'
 
 export const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
+import type { CallResult, HsmNodeHandle } from '@hsmlab/operator-api'
 import { type Clock, inTime } from '@hsmlab/ports'
 import { isRunning } from '@hsmlab/protocol'
-import type { CallResult, HsmNodeHandle } from '@hsmlab/protocol/local'
 import { CALL_MILLIS_MAX, type Places, refusal } from './places.ts'
 import { HSM_FAILED, HSM_STOPPED, type Recovery } from './recoveries.ts'
 

@@ -10,9 +10,8 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import type { mutex } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
-import type { mutex } from '@hsmlab/event-sourcing'
-import { type Clock, inTime, sleep } from '@hsmlab/ports'
 import {
   type ActiveFault,
   type CallResult,
@@ -23,7 +22,8 @@ import {
   type NotBack,
   placesNamedBy,
   printedName,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, inTime, sleep } from '@hsmlab/ports'
 
 /** `hsmId`: the HSM that does not run. */
 type RecoveryError = LocalError & Readonly<{ hsmId?: HsmId }>

@@ -1,5 +1,5 @@
 import { HsmIdCodec } from '@hsmlab/domain'
-import type { ActiveFault, ClusterStatus, Fault } from '@hsmlab/protocol/local'
+import type { ActiveFault, ClusterStatus, Fault } from '@hsmlab/operator-api'
 
 /** A fault needs a target in each of these lists. */
 const targetListsOf = (fault: Fault): ReadonlyArray<ReadonlyArray<string>> => [

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmDescription } from '@hsmlab/protocol'
 import {
   type CallResult,
   type Fault,
@@ -7,7 +6,8 @@ import {
   type HsmNodeHandle,
   type LogProblem,
   placesNamedBy,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { HsmDescription } from '@hsmlab/protocol'
 import type { InjectionDeps } from './injection.ts'
 import { HSM_STOPPED, type Recovery } from './recoveries.ts'
 

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Clock } from '@hsmlab/ports'
 import {
   type ActiveFault,
   type CallResult,
@@ -8,7 +7,8 @@ import {
   LOCAL_ERROR,
   type LocalError,
   type LocalHandlers,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import type { Clock } from '@hsmlab/ports'
 
 type Handlers = LocalHandlers<ControlMethods>
 type AnyHandler = (params: unknown, events: EventSink<unknown>) => CallResult<unknown>

@@ -1,5 +1,5 @@
+import type { ProxyHandle } from '@hsmlab/operator-api'
 import { type Clock, inTime, sleep } from '@hsmlab/ports'
-import type { ProxyHandle } from '@hsmlab/protocol/local'
 import { callEach } from '../call-each.ts'
 
 /** An HSM may stay unreachable for a reason other than a fault, such as a security group or a lost host. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
+import type { CallResult, ControllerHandle, HsmReplacement } from '@hsmlab/operator-api'
 import { type Clock, sleep } from '@hsmlab/ports'
-import type { CallResult, ControllerHandle, HsmReplacement } from '@hsmlab/protocol/local'
 import type { InjectionResult } from './injection.ts'
 
 /** The controller waits 30 seconds for an old HSM that does not answer. Other faults can block a replacement until they are healed. */

@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import {
   affectedText,
   faultArguments,
@@ -6,7 +6,7 @@ import {
   type FaultSource,
   type RecordedOutage,
   SOURCE_LABELS,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { OperatorEvent } from './events.ts'
 
 /** Formats a duration in microseconds. */

@@ -1,13 +1,7 @@
 import * as t from 'io-ts'
-import { type EventOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
-import {
-  FaultEnd,
-  FaultSource,
-  OUTAGE_MEMBERS,
-  OUTAGE_OPTIONS,
-  StoredFault,
-  UNKNOWN_TIMES,
-} from '@hsmlab/protocol/local'
+import { struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { FaultEnd, FaultSource, OUTAGE_MEMBERS, OUTAGE_OPTIONS, StoredFault, UNKNOWN_TIMES } from '@hsmlab/operator-api'
 
 const FAULT = { id: t.string, fault: StoredFault }
 /** Whether the services can run without their operator, as containers do. */

@@ -1,5 +1,5 @@
+import { type ActiveFault, type EndedFault, faultViewOf, type RecordedFault } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import { type ActiveFault, type EndedFault, faultViewOf, type RecordedFault } from '@hsmlab/protocol/local'
 import type { FaultHistory } from '../refusals.ts'
 import type { OperatorEvent } from './events.ts'
 import type { Journal } from './journal.ts'

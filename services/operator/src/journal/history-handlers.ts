@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type ControlMethods, type Fault, type FaultEnd, isLasting, type LocalHandlers } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import { type ControlMethods, type Fault, type FaultEnd, isLasting, type LocalHandlers } from '@hsmlab/protocol/local'
 import type { Journal } from './journal.ts'
 
 type Handlers = Pick<LocalHandlers<ControlMethods>, 'faultHistory' | 'dockerFaultInjected' | 'dockerFaultHealed'>

@@ -1,5 +1,5 @@
+import { HISTORY_ENTRIES_MAX } from '@hsmlab/operator-api'
 import type { Clock } from '@hsmlab/ports'
-import { HISTORY_ENTRIES_MAX } from '@hsmlab/protocol/local'
 import type { OperatorEvent } from './events.ts'
 import { emptyState, journalFold, type JournalState } from './state.ts'
 

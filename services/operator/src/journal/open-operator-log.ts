@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { countText, fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { countText, fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import {
   type AppendRefusal,
   describeOpenFailure,
@@ -17,8 +17,8 @@ import {
   type StateLog,
   writeLog,
 } from '@hsmlab/event-store'
+import { type ControllerKeys, HISTORY_ENTRIES_MAX, OPERATOR_LOG } from '@hsmlab/operator-api'
 import type { DiskReplacement, HasClock, HasLogger } from '@hsmlab/ports'
-import { HISTORY_ENTRIES_MAX, type ControllerKeys, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { type OperatorEvent, operatorFacts } from './events.ts'
 import { journalFold, type JournalState } from './state.ts'
 

@@ -10,8 +10,8 @@
  * 5. A beginning or an end that is first seen after a time without observation has an unknown time.
  */
 
-import type * as local from '@hsmlab/protocol/local'
-import type { RecordedOutage } from '@hsmlab/protocol/local'
+import type { RecordedOutage } from '@hsmlab/operator-api'
+import type * as local from '@hsmlab/operator-api'
 import type { Journal } from './journal.ts'
 import { keyOf } from './state.ts'
 

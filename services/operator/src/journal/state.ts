@@ -6,7 +6,7 @@ import {
   type RecordedFault,
   type RecordedOutage,
   type UnobservedPeriod,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { type OperatorEvent, operatorFacts } from './events.ts'
 
 type Loss = Extract<OperatorEvent, { type: 'RecordsLost' }>

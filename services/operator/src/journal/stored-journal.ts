@@ -6,16 +6,17 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { countText, type Fact, mutex } from '@hsmlab/event-sourcing'
+import { countText, mutex } from '@hsmlab/base'
+import type { Fact } from '@hsmlab/event-sourcing'
 import { describeOpenFailure, type LogTrouble, mayPass, readStore } from '@hsmlab/event-store'
-import { type HasClock, type HasLogger, inTime } from '@hsmlab/ports'
 import {
   HISTORY_ENTRIES_MAX,
   LOG_EVENT_LIMITS,
   type LogOwner,
   type LogProblem,
   OPERATOR_LOG,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type HasClock, type HasLogger, inTime } from '@hsmlab/ports'
 import { operatorEventText } from './event-text.ts'
 import type { OperatorEvent } from './events.ts'
 import { unobservedEnds } from './fault-records.ts'

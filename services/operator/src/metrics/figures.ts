@@ -1,5 +1,5 @@
+import type { Figure } from '@hsmlab/operator-api'
 import type { Metric, MetricSample } from '@hsmlab/ports'
-import type { Figure } from '@hsmlab/protocol/local'
 
 type Labels = MetricSample['labels']
 type Source = Readonly<{ metric: string; part?: MetricSample['part']; lineOf: (labels: Labels) => string | undefined }>

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type CloudWatchReader, FIGURE_SECONDS } from '@hsmlab/operator-api'
 import type { HasClock, HasLogger, Metric, MetricSource } from '@hsmlab/ports'
-import { type CloudWatchReader, FIGURE_SECONDS } from '@hsmlab/protocol/local'
 import { figureReader } from './figures.ts'
 
 const STEP_MICROS = FIGURE_SECONDS * 1e6

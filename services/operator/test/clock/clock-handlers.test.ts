@@ -1,8 +1,8 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { dueWorkHandlers } from '@hsmlab/controller'
+import type { ControllerHandle } from '@hsmlab/operator-api'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { ControllerHandle } from '@hsmlab/protocol/local'
 import { clockHandlers } from '../../src/clock/clock-handlers.ts'
 
 test('the time moves only after the controller has polled the HSMs', async (t) => {

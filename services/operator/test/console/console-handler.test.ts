@@ -1,9 +1,9 @@
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
+import type { ControlMethods, EventSink, LocalHandlers } from '@hsmlab/operator-api'
 import type { HttpIncoming, HttpResponse, Peer } from '@hsmlab/ports'
 import { seededRandom } from '@hsmlab/ports/memory'
-import type { ControlMethods, EventSink, LocalHandlers } from '@hsmlab/protocol/local'
 import { openConsole } from '../../src/console/console-handler.ts'
 
 const TOKEN = 'a'.repeat(32)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { AvailabilityZone } from '@hsmlab/domain'
+import type { ActiveFault, ExpectedHsm, Observation } from '@hsmlab/operator-api'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { ActiveFault, ExpectedHsm, Observation } from '@hsmlab/protocol/local'
 import { diagnose } from '../../src/diagnosis/diagnose.ts'
 import {
   type LastKnown,

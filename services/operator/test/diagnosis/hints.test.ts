@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { ActiveFault, ComponentState } from '@hsmlab/protocol/local'
+import type { ActiveFault, ComponentState } from '@hsmlab/operator-api'
 import { type OutdatedVolume, startHint, withCompositionHints } from '../../src/diagnosis/container-hints.ts'
 import type { Cause, RawDiagnosis } from '../../src/diagnosis/evidence.ts'
 import { fixText } from '../../src/diagnosis/fix.ts'

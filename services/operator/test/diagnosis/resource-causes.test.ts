@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
-import { type Capability, CAPABILITY_TITLES, type Diagnosis, type Fault } from '@hsmlab/protocol/local'
+import { type Capability, CAPABILITY_TITLES, type Diagnosis, type Fault } from '@hsmlab/operator-api'
 import { withResourceCauses } from '../../src/diagnosis/resource-causes.ts'
 import { markRemovedTargets } from '../../src/faults/removed-targets.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
+import type { ComponentState, Diagnosis, OutageCause } from '@hsmlab/operator-api'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { ComponentState, Diagnosis, OutageCause } from '@hsmlab/protocol/local'
 import { serverFindings } from '../../src/diagnosis/nats-findings.ts'
 import { operatorEventText } from '../../src/journal/event-text.ts'
 import { memoryJournal } from '../../src/journal/journal.ts'

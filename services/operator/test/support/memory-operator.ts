@@ -1,8 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { virtualClock } from '@hsmlab/ports/memory'
-import type { HsmDescription } from '@hsmlab/protocol'
 import {
   AUDIT_METHODS,
   CONTROLLER_METHODS,
@@ -21,7 +19,9 @@ import {
   serveLocal,
   type ServiceApi,
   type ServiceHandle,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { virtualClock } from '@hsmlab/ports/memory'
+import type { HsmDescription } from '@hsmlab/protocol'
 import { controlHandlers, startChaos } from '../../src/index.ts'
 
 export const CLUSTER = 'cluster-aaaaaaaaaaa' as ClusterId

@@ -1,4 +1,4 @@
-import type { KnownCluster, LogProblem } from '@hsmlab/protocol/local'
+import type { KnownCluster, LogProblem } from '@hsmlab/operator-api'
 
 /** The inputs of `/health` besides the clusters. */
 export type HealthOptions = Readonly<{

@@ -1,5 +1,5 @@
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
-import type { KnownCluster, KnownVpc, LogProblem } from '@hsmlab/protocol/local'
+import type { KnownCluster, KnownVpc, LogProblem } from '@hsmlab/operator-api'
 import { DEFAULT_ACCOUNT } from '../control-plane-view.ts'
 import type { Health } from './health.ts'
 

@@ -7,7 +7,7 @@ import {
   periodOf,
   ruleText,
 } from '@hsmlab/aws-cloudwatch'
-import type { AlarmView } from '@hsmlab/protocol/local'
+import type { AlarmView } from '@hsmlab/operator-api'
 import type { ControllerSide } from '../controller-side.ts'
 
 const CHANGES_MAX = 100

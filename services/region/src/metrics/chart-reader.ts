@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { alarmChart, type AlarmsState, holdFigures, readCharts, type RunningCloudWatch } from '@hsmlab/aws-cloudwatch'
-import { type CloudWatchReader, FIGURE_SECONDS } from '@hsmlab/protocol/local'
+import { type CloudWatchReader, FIGURE_SECONDS } from '@hsmlab/operator-api'
 
 const STOPPED = E.left({ code: 'LogDamaged', message: "CloudWatch's log cannot be read. See: hsmlab status" })
 

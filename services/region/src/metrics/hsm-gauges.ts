@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { CLOUDHSM_NAMESPACE, type Gauge, MONITORING_SESSIONS } from '@hsmlab/aws-cloudwatch'
+import { coalesced } from '@hsmlab/base'
 import { CLOUDWATCH_NAMES } from '@hsmlab/controller'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import { coalesced } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, type Strictness } from '@hsmlab/ports'
 import type { ControllerSide } from '../controller-side.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { type JsonResponse, newCluster } from '@hsmlab/aws-cloudhsm/testing'
-import type { Json } from '@hsmlab/event-sourcing'
+import type { Json } from '@hsmlab/base'
 import { STRICT } from '@hsmlab/ports'
 import { apiLab } from '../api.ts'
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, readTimestamp } from '@hsmlab/aws-front'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import { change, type CloudTrail, decided } from '../cloudtrail.ts'
 import { linesWith, type ReadBatch } from '../events/event-reader.ts'
 import type { TrailRecord } from '../record/trail-record.ts'

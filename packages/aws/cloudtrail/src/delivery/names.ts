@@ -1,5 +1,5 @@
 import { type Micros, writeTimestamp } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/ports'
 import type { Trail } from '../trails/state.ts'
 

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Outcome, requestId, serviceCaller } from '@hsmlab/aws-front'
 import { type Client, typedClient } from '@hsmlab/aws-kit'
 import type { Operations as S3Operations } from '@hsmlab/aws-s3/model'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CloudTrail } from '../cloudtrail.ts'
 import type { Trail } from '../trails/state.ts'
 

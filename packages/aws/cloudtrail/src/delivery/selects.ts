@@ -1,4 +1,4 @@
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import type { Strictness } from '@hsmlab/ports'
 import type { AdvancedEventSelector, AdvancedFieldSelector, EventSelector } from '../model.ts'
 import { eventNameOf, operationLoggedAs } from '../record/event-names.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant, utf8Text } from '@hsmlab/event-sourcing'
+import { invariant, utf8Text } from '@hsmlab/base'
 import { payloadOf, type ReadFailure, type StateLog } from '@hsmlab/event-store'
 import type { HasCompression } from './compression.ts'
 import { type Batch, linesOfBatch, timeOfBatch } from './event-fold.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { StateLog } from '@hsmlab/event-store'
 import type { HasClock, HasLogger } from '@hsmlab/ports'
 import { withCallTimes } from './call-times.ts'

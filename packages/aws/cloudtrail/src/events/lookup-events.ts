@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Caller, type Outcome, readTimestamp, refuse, refuseBecause } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken } from '@hsmlab/aws-kit'
-import { DAY_MICROS, parseJson } from '@hsmlab/event-sourcing'
+import { DAY_MICROS, parseJson } from '@hsmlab/base'
 import { LENIENT, type Strictness } from '@hsmlab/ports'
 import type { Event, LookupAttribute, LookupEventsRequest, LookupEventsResponse, Resource } from '../model.ts'
 import { eventNameOf, operationLoggedAs } from '../record/event-names.ts'

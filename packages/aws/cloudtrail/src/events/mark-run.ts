@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { mutex } from '@hsmlab/event-sourcing'
+import { mutex } from '@hsmlab/base'
 import type { RunMarker } from '@hsmlab/ports'
 import { change, type CloudTrail, decided } from '../cloudtrail.ts'
 

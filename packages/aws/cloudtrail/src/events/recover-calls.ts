@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { readTimestamp } from '@hsmlab/aws-front'
-import { type Cause, parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
+import type { Cause } from '@hsmlab/event-sourcing'
 import type { CloudTrail } from '../cloudtrail.ts'
 import type { OpenCalls } from '../record/recorder.ts'
 import { recordLine, type TrailRecord } from '../record/trail-record.ts'

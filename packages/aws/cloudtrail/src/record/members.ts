@@ -8,7 +8,7 @@ import {
   shapeOf,
   type TrailObject,
 } from '@hsmlab/aws-front'
-import type { Json } from '@hsmlab/event-sourcing'
+import type { Json } from '@hsmlab/base'
 
 /** `AWSAccountId` is `aWSAccountId`. */
 const lowerFirst = (name: string): string => name.charAt(0).toLowerCase() + name.slice(1)

@@ -1,4 +1,4 @@
-import type { Json } from '@hsmlab/event-sourcing'
+import type { Json } from '@hsmlab/base'
 import { arnOf, type TrailRecord } from './trail-record.ts'
 
 /** `name`: an id, a name or an ARN, as the record has it. `type`: `AWS::EC2::Volume`; CloudTrail has none for CloudHSM's resources. */

@@ -8,8 +8,8 @@ import {
   refuseBecause,
   serviceCaller,
 } from '@hsmlab/aws-front'
+import { awsCommand } from '@hsmlab/base'
 import { arnOf, readDocument, TrustPolicyCodec } from '@hsmlab/policy'
-import { awsCommand } from '@hsmlab/user-files'
 import type { CloudTrail } from '../cloudtrail.ts'
 import { CLOUDTRAIL } from '../delivery/put-file.ts'
 import type { UpdateTrailRequest } from '../model.ts'

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, struct, type TableFacts, tableFacts, upcast } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts, upcast } from '@hsmlab/event-sourcing'
 
 /** Trails are identified by ARNs. Times are microseconds of the Region's time. */
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Ask, type Call, type Caller, type Outcome, refuse, type Table, writeTimestamp } from '@hsmlab/aws-front'
 import { creationAsks, fromAwsTags } from '@hsmlab/aws-kit'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import { change, type CloudTrail, decided } from '../cloudtrail.ts'
 import type {
   AdvancedEventSelector,

@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { AWS_METRICS, type AwsMetric, CLOUDHSM_NAMESPACE, KMS_NAMESPACE, matchesUnit } from '../metrics/aws-metrics.ts'
 import { type Dimension, MINUTE } from '../metrics/metric.ts'
 import type { MetricStat } from '../model.ts'

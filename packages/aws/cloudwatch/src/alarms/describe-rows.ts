@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { refuse, type Table } from '@hsmlab/aws-front'
 import { type Listing, numberKey, pageOf, smallListing } from '@hsmlab/aws-kit'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import { type CloudWatch, settled } from '../cloudwatch.ts'
 import { dimensionsKey } from '../metrics/metric.ts'
 import type { DescribeAlarmsInput, MetricAlarm, Operations } from '../model.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import { runQueries, samplesFor } from '../math/queries.ts'
 import type { History } from '../metrics/history.ts'
 import { percentileIn } from '../metrics/statistics.ts'

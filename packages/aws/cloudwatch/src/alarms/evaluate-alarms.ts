@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import type { CloudWatch } from '../cloudwatch.ts'
 import { seriesFor } from '../math/queries.ts'
 import type { History, Point } from '../metrics/history.ts'

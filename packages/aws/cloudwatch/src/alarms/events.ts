@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { oneOf, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 const Texts = t.readonlyArray(t.string)
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))

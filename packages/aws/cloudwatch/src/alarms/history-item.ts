@@ -1,4 +1,4 @@
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import type { AlarmHistoryItem } from '../model.ts'
 import { dateText } from './reason-data.ts'
 import type { Alarm, AlarmChange } from './state.ts'

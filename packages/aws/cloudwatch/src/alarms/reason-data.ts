@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import { samplesFor } from '../math/queries.ts'
 import type { History } from '../metrics/history.ts'
 import { periodOf, watchedOf } from './rule.ts'

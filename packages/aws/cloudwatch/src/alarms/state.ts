@@ -1,6 +1,7 @@
 import { sortedMap, type SortedMap } from '@hsmlab/aws-kit'
+import { invariant } from '@hsmlab/base'
 import { type AccountRegion, type Tag, withoutTags, withTags } from '@hsmlab/domain/cluster'
-import { type Fact, invariant } from '@hsmlab/event-sourcing'
+import type { Fact } from '@hsmlab/event-sourcing'
 import { partitionOf } from '@hsmlab/policy'
 import type { AlarmEvent, AlarmSettings, AlarmState } from './events.ts'
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { AuditReader, AuditStream } from '@hsmlab/operator-api'
 import type { Strictness } from '@hsmlab/ports'
-import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
 import type { LogEvent } from './log-event.ts'
 import { type Outcome, readBackward } from './read-events.ts'
 

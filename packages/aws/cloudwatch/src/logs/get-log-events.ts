@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
+import type { AuditReader, AuditStream } from '@hsmlab/operator-api'
 import { type LogEvent, PAGE_EVENTS_MAX } from './log-event.ts'
 import { invalidToken } from './page.ts'
 import { type Outcome, readBackward, readForward } from './read-events.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { filteredListing, numberKey, smallListing } from '@hsmlab/aws-kit'
-import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
+import type { AuditReader, AuditStream } from '@hsmlab/operator-api'
 import type { Delivery } from './delivery.ts'
 import { searchStreams } from './filter-log-events.ts'
 import { readFilterPattern } from './filter-pattern.ts'

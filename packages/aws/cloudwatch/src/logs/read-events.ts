@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError, causedBy } from '@hsmlab/aws-front'
 import type { HsmId } from '@hsmlab/domain'
-import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
+import type { AuditReader, AuditStream } from '@hsmlab/operator-api'
 import { type LogEvent, logEventOf, PAGE_BYTES_MAX, sizeOf } from './log-event.ts'
 
 export type Outcome<A> = Promise<E.Either<AwsError, A>>

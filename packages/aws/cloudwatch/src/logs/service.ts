@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Operation, type Service, service } from '@hsmlab/aws-front'
+import type { AuditReader } from '@hsmlab/operator-api'
 import { type Clock, LENIENT, type Strictness } from '@hsmlab/ports'
-import type { AuditReader } from '@hsmlab/protocol/local'
 import { asksAboutGroups } from './asks.ts'
 import { deliveryAt } from './delivery.ts'
 import { type ClusterGroups, ownGroups } from './log-group.ts'

@@ -1,7 +1,8 @@
 import * as t from 'io-ts'
 import { canonicalText, type SortedMap, sortedMap } from '@hsmlab/aws-kit'
+import { struct } from '@hsmlab/base'
 import { type Tag, withoutTags, withTags } from '@hsmlab/domain/cluster'
-import { type EventOf, type Fact, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { type EventOf, type Fact, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { sortedMap } from '@hsmlab/aws-kit'
-import { mutex, parseJsonBytes, struct, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { mutex, parseJsonBytes, struct, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { Disk, HasLogger, KeyValueStore, StoreEntry, StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { type History, memoryHistory, type Series } from './history.ts'
 

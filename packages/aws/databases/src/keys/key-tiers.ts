@@ -1,4 +1,4 @@
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { sealedSecrets } from '@hsmlab/event-store'
 import type { Seal } from '../state/events.ts'
 

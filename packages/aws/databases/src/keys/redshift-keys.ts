@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type Outcome } from '@hsmlab/aws-front'
 import { present } from '@hsmlab/aws-kit'
-import { fromBase64, isoTime, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, isoTime, toBase64 } from '@hsmlab/base'
 import type { SealedSecrets } from '@hsmlab/event-store'
 import { internalFailure } from '../refusals.ts'
 import type { Seal } from '../state/events.ts'

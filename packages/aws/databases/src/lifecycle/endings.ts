@@ -1,5 +1,5 @@
 import type { Ending } from '@hsmlab/aws-kit'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import { RDS_RULES } from '../rds/rules.ts'
 import { REDSHIFT_RULES } from '../redshift/rules.ts'
 import type { DatabasesState, Instance, Snapshot } from '../state/state.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
+import { fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import { fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { change, type Fleet, newest } from '../fleet.ts'
 import type { Owner, SealedKey } from '../keys/file-keys.ts'
 import { VALID } from '../refusals.ts'

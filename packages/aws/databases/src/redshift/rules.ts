@@ -1,5 +1,5 @@
 import { refuse } from '@hsmlab/aws-front'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import type { ServiceRules } from '../service-rules.ts'
 
 const NOT_FOUND = 404

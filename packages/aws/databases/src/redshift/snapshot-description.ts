@@ -1,5 +1,5 @@
 import { toAwsTags } from '@hsmlab/aws-kit'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { Snapshot } from '../state/state.ts'
 import type { Snapshot as Described } from './model.ts'
 import type { Redshift } from './rows.ts'

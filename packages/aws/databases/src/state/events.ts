@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec, oneOf, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 /**
  * An instance is one database server: an RDS DB instance or a Redshift cluster. Instances, snapshots and subnet groups are identified by

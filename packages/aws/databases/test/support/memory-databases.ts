@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import type { DatabaseEngine, DatabaseFiles, RunningDatabase } from '@hsmlab/ports'
 
 type Slow = 'copy' | 'make' | 'remove' | 'start' | 'stop'

@@ -1,5 +1,5 @@
+import { utf8Bytes } from '@hsmlab/base'
 import { drawEc2Id } from '@hsmlab/domain/cluster'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Ec2Call } from './ec2-call.ts'
 
 /** FNV-1a with 128 bits. */

@@ -1,7 +1,7 @@
 import { requestId } from '@hsmlab/aws-front'
+import { utf8Bytes } from '@hsmlab/base'
 import type { BackupId } from '@hsmlab/domain'
 import { allBackups, backupArn, type ControlPlane, policyPrincipals, type ResourceShare } from '@hsmlab/domain/cluster'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { arnOf } from '@hsmlab/policy'
 
 /** A resource share. `ofPolicy` is set if the share stands for the resource policy of a backup. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { canonicalJson, fromBase64, Base64Codec, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { Base64Codec, canonicalJson, fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Tag } from '@hsmlab/domain/cluster'
 import type { CryptoEngine, HasClock, HasRandom } from '@hsmlab/ports'
 import { base32, keyIdOf, numberOf } from './access-key-id.ts'

@@ -1,4 +1,4 @@
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 import { readQuery } from './query-string.ts'
 
 /** Form parameters as a tree: `Filter.1.Name=vpc-id` is the text `vpc-id` at the path `Filter`, `1`, `Name`. */

@@ -1,4 +1,4 @@
-import type { Json } from '@hsmlab/event-sourcing'
+import type { Json } from '@hsmlab/base'
 import { type Member, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import type { Form } from './form.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64 } from '@hsmlab/base'
 import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { describeViolations, lowerCamel, displayValue, type Violation } from './violations.ts'
 import { patternOf } from './pattern.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { SaxesParser } from 'saxes'
-import { type Json, utf8Text } from '@hsmlab/event-sourcing'
+import { type Json, utf8Text } from '@hsmlab/base'
 import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 
 type Model = Pick<ServiceModel, 'shapes'>

@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import type { Micros } from '../service-model.ts'
 
 /** `unixTimestamp`: seconds; `iso8601`: `2026-11-24T06:00:00Z`; `rfc822`: `Tue, 24 Nov 2026 06:00:00 GMT`. */

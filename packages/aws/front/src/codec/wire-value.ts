@@ -1,4 +1,4 @@
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
 
 /** A number that CBOR tags as a timestamp. */
 export class EpochTime {

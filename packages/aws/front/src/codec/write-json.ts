@@ -1,4 +1,4 @@
-import { type Json, toBase64 } from '@hsmlab/event-sourcing'
+import { type Json, toBase64 } from '@hsmlab/base'
 import { type Member, membersOf, type Micros, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { type TimestampFormat, writeTimestamp } from './timestamps.ts'
 

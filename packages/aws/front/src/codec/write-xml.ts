@@ -1,5 +1,5 @@
 import XmlBuilder from 'fast-xml-builder'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { type Member, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { type TimestampFormat, writeTimestamp } from './timestamps.ts'
 import { escapeXml, fitForXml } from './xml-text.ts'

@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { applies, type Policy, type PolicyRequest } from '@hsmlab/policy'
 import type { Holder } from './global-values.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import type { Clock, HttpHead, HttpRequest, RequestSigner } from '@hsmlab/ports'
 import type { Access, Caller, Credential } from '../access/access.ts'
 import { INVALID_TOKEN, openSession } from '../access/open-session.ts'

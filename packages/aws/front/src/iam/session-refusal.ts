@@ -1,4 +1,4 @@
-import { awsCommand } from '@hsmlab/user-files'
+import { awsCommand } from '@hsmlab/base'
 import { type AwsError, awsError, explained } from '../aws-error.ts'
 import type { Signer } from './signer.ts'
 

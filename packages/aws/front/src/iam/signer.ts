@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { parseJson } from '@hsmlab/base'
 import type { Tag } from '@hsmlab/domain/cluster'
-import { parseJson } from '@hsmlab/event-sourcing'
 import { type Policies, type Policy, PolicyCodec } from '@hsmlab/policy'
 import type { Identity } from '../access/identity.ts'
 import { factsOf, type OpenedSession, type SessionFacts } from '../access/sessions.ts'

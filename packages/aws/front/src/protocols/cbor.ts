@@ -1,6 +1,6 @@
 import { encode, Tagged, Token, Type } from 'cborg'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Json } from '@hsmlab/event-sourcing'
+import type { Json } from '@hsmlab/base'
 import type { HttpRequest, HttpResponse } from '@hsmlab/ports'
 import { type AwsError, type Refusal, refuse } from '../aws-error.ts'
 import { EPOCH_TIME_TAG, readCbor } from '../codec/read-cbor.ts'

@@ -1,4 +1,4 @@
-import { type Json, unlessThrown } from '@hsmlab/event-sourcing'
+import { type Json, unlessThrown } from '@hsmlab/base'
 import type { HttpHead } from '@hsmlab/ports'
 import { type Member, type OperationModel, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { type Parameters, readQuery } from '../codec/query-string.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { parseJsonBytes } from '@hsmlab/event-sourcing'
+import { parseJsonBytes } from '@hsmlab/base'
 import { refuse } from '../aws-error.ts'
 import { readInput } from '../codec/read-input.ts'
 import { writeStructure } from '../codec/write-json.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { canonicalJson, type Json, parseJsonBytes, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { canonicalJson, type Json, parseJsonBytes, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { HttpResponse } from '@hsmlab/ports'
 import { type AwsError, refuse } from '../aws-error.ts'
 import { type InputFault, readInput, type ReadOptions } from '../codec/read-input.ts'

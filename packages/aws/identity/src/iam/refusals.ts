@@ -1,5 +1,5 @@
 import { type Refusal, refuse } from '@hsmlab/aws-front'
-import { awsCommand } from '@hsmlab/user-files'
+import { awsCommand } from '@hsmlab/base'
 import type { Entity, EntityName } from './state/state.ts'
 
 const refusal =

@@ -1,5 +1,5 @@
 import { type HiddenChange, readingView, type Service, type StaleChanges } from '@hsmlab/aws-front'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import { denied, notAuthorized } from '../sts/assume-role.ts'
 import { malformed } from './refusals.ts'
 import type { Iam } from './row.ts'

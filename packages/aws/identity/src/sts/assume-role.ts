@@ -16,8 +16,8 @@ import {
   type SessionFacts,
   userIdOf,
 } from '@hsmlab/aws-front'
+import { awsCommand } from '@hsmlab/base'
 import { parseArn, partitionOf, readDocument, tagValues, TrustPolicyCodec } from '@hsmlab/policy'
-import { awsCommand } from '@hsmlab/user-files'
 import { LINKED_PATH } from '../iam/state/state.ts'
 import { describeCredentials, HOUR } from './credentials.ts'
 import type {

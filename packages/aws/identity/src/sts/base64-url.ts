@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64 } from '@hsmlab/base'
 
 /** The bytes of base64url text without padding (RFC 7515 §2); `undefined` for other text. */
 export const base64UrlBytes = (text: string): Uint8Array | undefined => {

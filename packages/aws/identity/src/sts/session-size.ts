@@ -1,5 +1,5 @@
 import { type AwsError, awsError, explained, type SessionFacts } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { AssumeRoleRequest } from './model.ts'
 
 type Tags = NonNullable<SessionFacts['tags']>

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { type AwsError, refuse } from '@hsmlab/aws-front'
-import { parseJsonBytes, type Json } from '@hsmlab/event-sourcing'
+import { type Json, parseJsonBytes } from '@hsmlab/base'
 import { base64UrlBytes } from './base64-url.ts'
 
 /** The claims of an OpenID Connect token (RFC 7519 §4.1). */

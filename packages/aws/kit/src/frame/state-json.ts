@@ -1,4 +1,4 @@
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import { isSortedMap, sortedMap } from '../sorted-map.ts'
 
 /** Every collection is encoded as a JSON array that starts with a type tag, so that user data cannot be mistaken for a collection. */

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import type { ServiceModel } from '@hsmlab/aws-front'
+import { invariant } from '@hsmlab/base'
 import { nobleEngine } from '@hsmlab/crypto/noble'
-import { type EventOf, invariant, tableFacts } from '@hsmlab/event-sourcing'
+import { type EventOf, tableFacts } from '@hsmlab/event-sourcing'
 import type { Disk, DiskSpace } from '@hsmlab/ports'
 import { memoryDisk, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import {

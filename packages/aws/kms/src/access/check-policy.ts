@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, failedByRule, type Outcome, refuse, warnOfKeys } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { KeyPolicyCodec, readDocument, type ResourcePolicy } from '@hsmlab/policy'
 import type { Kms } from '../kms.ts'
 import { limitExceeded, refuseWithoutMessage } from '../refusals.ts'

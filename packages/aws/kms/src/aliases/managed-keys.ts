@@ -1,6 +1,6 @@
 import { type Outcome, requestId } from '@hsmlab/aws-front'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import { partitionOf } from '@hsmlab/policy'
 import { keyCreated } from '../keys/create-key.ts'
 import { aliasArn } from '../keys/find-key.ts'

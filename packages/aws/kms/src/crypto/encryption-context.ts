@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 
 export type EncryptionContext = Readonly<Record<string, string>>
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, refuse } from '@hsmlab/aws-front'
+import { type Base64, closest, fromBase64 } from '@hsmlab/base'
 import type { KeyMaterial } from '@hsmlab/crypto'
-import { type Base64, closest, fromBase64 } from '@hsmlab/event-sourcing'
 import { defaultPolicy } from '../access/key-policy.ts'
 import { aliasPointed } from '../aliases/alias-pointed.ts'
 import { change, decided, type Kms } from '../kms.ts'

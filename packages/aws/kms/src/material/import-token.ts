@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { type Outcome, refuse } from '@hsmlab/aws-front'
-import { Base64Codec, fromBase64, parseJson, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, parseJson, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { refuseWithoutMessage } from '../refusals.ts'
 import type { Vault } from './vault.ts'
 

@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import { sealedSecrets } from '@hsmlab/event-store'
 import type { HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec, oneOf, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 import { KEY_SPECS, type KeySpec } from './specs.ts'
 
 /** Keys, aliases and grants are identified by ARNs. Timestamps are in microseconds of the Region's time. */

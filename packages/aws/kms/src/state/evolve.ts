@@ -1,6 +1,7 @@
 import { itemsIn, putIndexed } from '@hsmlab/aws-kit'
+import { DAY_MICROS } from '@hsmlab/base'
 import { withoutTags, withTags } from '@hsmlab/domain/cluster'
-import { DAY_MICROS, type Fact } from '@hsmlab/event-sourcing'
+import type { Fact } from '@hsmlab/event-sourcing'
 import { meantConstraints } from './constraints.ts'
 import type { KmsEvent, KmsEventOf } from './events.ts'
 import { aliasEntries, grantEntries, keyEntries } from './indexes.ts'

@@ -1,6 +1,6 @@
 import { itemsIn, sortedMap, type SortedMap } from '@hsmlab/aws-kit'
+import type { Base64 } from '@hsmlab/base'
 import type { Tag } from '@hsmlab/domain/cluster'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Attachment, ConnectionErrorCode, KmsEventOf, Material } from './events.ts'
 import { emptyIndexes, type KmsIndexes } from './indexes.ts'
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Application, ClusterClient } from '@hsmlab/client'
 import { KEY_STORE_NEEDS, type Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { Random } from '@hsmlab/ports'
 import type { ConnectionErrorCode } from '../state/events.ts'

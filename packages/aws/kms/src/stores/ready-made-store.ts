@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { causedBy, type Outcome, refuse } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { change, decided, type Kms } from '../kms.ts'
 import type { KmsEvent } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'

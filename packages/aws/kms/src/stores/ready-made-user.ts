@@ -6,9 +6,9 @@
  */
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Application, ClientResult, ClusterClient } from '@hsmlab/client'
 import type { AccountRegion, ClientPlace } from '@hsmlab/domain/cluster'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { type Clock, sleep } from '@hsmlab/ports'
 import { change, decided, type Kms } from '../kms.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Application, ClusterClient } from '@hsmlab/client'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Kms } from '../kms.ts'
 import type { ConnectionErrorCode } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError, causedBy, explained, type Refusal } from '@hsmlab/aws-front'
-import { awsCommand } from '@hsmlab/user-files'
+import { awsCommand } from '@hsmlab/base'
 import type { ConnectionErrorCode } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Ask } from '@hsmlab/aws-front'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import { isPublicPolicy, type ResourcePolicy, ResourcePolicyCodec } from '@hsmlab/policy'
 import type { S3 } from '../s3.ts'
 import { publicAccessBlockOf } from '../settings/public-access-block.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
 import { type FileState, type NamedFile, stateAfter } from '@hsmlab/event-store'
-import { equalBytes } from '@hsmlab/event-sourcing'
 import type { HasByteFiles, HasChecksums } from '@hsmlab/ports'
 import { ownDataKey } from '../encryption/data-keys.ts'
 import type { Seal } from '../state/events.ts'

@@ -1,5 +1,5 @@
+import { invariant, utf8Bytes } from '@hsmlab/base'
 import type { AesGcm, Primitives } from '@hsmlab/crypto'
-import { invariant, utf8Bytes } from '@hsmlab/event-sourcing'
 
 /** The plaintext size of each chunk of a file, except the last chunk. */
 export const CHUNK_BYTES = 65_536

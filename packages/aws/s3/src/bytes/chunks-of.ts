@@ -1,4 +1,4 @@
-import { joinBytes } from '@hsmlab/event-sourcing'
+import { joinBytes } from '@hsmlab/base'
 import { CHUNK_BYTES } from './chunk-form.ts'
 
 export type Chunk = Readonly<{ bytes: Uint8Array; isLast: boolean }>

@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { HasChecksums, RunningChecksum } from '@hsmlab/ports'
 
 export const SUM_BYTES = 4

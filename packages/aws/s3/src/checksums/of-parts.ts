@@ -1,4 +1,4 @@
-import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import type { ChecksumKind, StartChecksum } from '@hsmlab/ports'
 import type { Checksum, Part } from '../state/events.ts'
 import { combineCrc, CRC_FORMS } from './combine.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type Outcome, refuse } from '@hsmlab/aws-front'
-import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64 } from '@hsmlab/base'
 import { CHECKSUM_KINDS, type ChecksumKind } from '@hsmlab/ports'
 import type { Checksum } from '../state/events.ts'
 

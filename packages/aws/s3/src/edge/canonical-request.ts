@@ -1,4 +1,4 @@
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 import type { HttpHead } from '@hsmlab/ports'
 import type { S3Signature } from './read-signature.ts'
 

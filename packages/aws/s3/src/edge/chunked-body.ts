@@ -1,7 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { RefusedBody, type Trailers } from '@hsmlab/aws-front'
+import { utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/ports'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type ByteReader, byteReader } from './byte-reader.ts'
 import { s3Error } from './s3-error.ts'
 import type { RequestSigner } from './verify-signature.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { AwsError } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine, HttpHead } from '@hsmlab/ports'
 import { canonicalRequests } from './canonical-request.ts'
 import { bytesOfHeaders } from './header-bytes.ts'

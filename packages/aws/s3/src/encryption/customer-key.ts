@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
-import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import type { HasChecksums, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 import { invalidArgument } from '../refusals.ts'
 

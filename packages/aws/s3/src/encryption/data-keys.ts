@@ -9,8 +9,8 @@ import {
   refuse,
 } from '@hsmlab/aws-front'
 import { kmsClient, present } from '@hsmlab/aws-kit'
+import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { HasClock, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 import { bucketArn } from '../buckets/find-bucket.ts'
 import type { Seal } from '../state/events.ts'

@@ -1,5 +1,5 @@
 import { type Refusal, refuse } from '@hsmlab/aws-front'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { LifecycleRule } from '../model.ts'
 
 /** The storage classes from warm to cold, with their minimum storage duration in days ("Transitioning objects", S3 User Guide). */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, type Refusal, refuse, requestId } from '@hsmlab/aws-front'
 import { fromAwsTags, tagFaults } from '@hsmlab/aws-kit'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { LifecycleExpiration, LifecycleRule } from '../model.ts'
 import type { Output, Rows, S3 } from '../s3.ts'
 import { changes, reads, removes } from '../settings/setting-row.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { DueTasks } from '@hsmlab/aws-kit'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { deleteObject } from '../objects/delete-rows.ts'
 import { change, decided, type S3 } from '../s3.ts'
 import { textOf } from '../state/key-order.ts'

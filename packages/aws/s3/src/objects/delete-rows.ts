@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Ask, type Outcome, refuse } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { namesAction } from '@hsmlab/policy'
 import { alsoUnder, askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'

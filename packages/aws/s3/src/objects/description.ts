@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, refuse } from '@hsmlab/aws-front'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Input } from '../s3.ts'
 import type { Description } from '../state/events.ts'
 import type { Bucket } from '../state/state.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, refuse } from '@hsmlab/aws-front'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { ObjectLockConfiguration } from '../model.ts'
 import { invalidArgument } from '../refusals.ts'
 import type { Description, Retention } from '../state/events.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Ask, type Call, writeTimestamp } from '@hsmlab/aws-front'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import { type ConditionValues, namesAction, type ResourcePolicy, tagValues } from '@hsmlab/policy'
 import { alsoUnder, askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import type { Input, S3 } from '../s3.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { change, decided, type S3 } from '../s3.ts'
 import type { S3Event, S3EventOf } from '../state/events.ts'
 import { findBucket } from '../buckets/find-bucket.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { awsError, type Call, type Outcome, refuse } from '@hsmlab/aws-front'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { type ChecksumKind, closeBody } from '@hsmlab/ports'
 import { ReadingFailed, type StoredBytes } from '../bytes/object-files.ts'
 import { type ChecksumRequest, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/requested.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fitsXml, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { type AwsTag, fromAwsTags, tagFaults } from '@hsmlab/aws-kit'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 import { invalidArgument } from '../refusals.ts'
 
 export type Tags = ReadonlyArray<Readonly<{ key: string; value: string }>>

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, refuse, warnOfKeys } from '@hsmlab/aws-front'
-import { parseJson, utf8Bytes } from '@hsmlab/event-sourcing'
+import { parseJson, utf8Bytes } from '@hsmlab/base'
 import { isPublicPolicy, partitionOf, type ResourcePolicy, ResourcePolicyCodec } from '@hsmlab/policy'
 import { problemOf } from '@hsmlab/policy/document'
 import { bucketArn } from '../buckets/find-bucket.ts'

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, oneOf, struct, type TableFacts, tableFacts, upcast } from '@hsmlab/event-sourcing'
+import { Base64Codec, oneOf, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts, upcast } from '@hsmlab/event-sourcing'
 import { CHECKSUM_KINDS } from '@hsmlab/ports'
 
 /**

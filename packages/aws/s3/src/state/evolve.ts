@@ -1,5 +1,6 @@
 import { putIndexed, sortedMap } from '@hsmlab/aws-kit'
-import { type Fact, invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
+import type { Fact } from '@hsmlab/event-sourcing'
 import type { Retention, S3Event, S3EventOf } from './events.ts'
 import { inByteOrder } from './key-order.ts'
 import type { Bucket, S3State, Upload } from './state.ts'

@@ -1,4 +1,4 @@
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 
 const ASCII = /^[\0-\x7f]*$/
 

@@ -12,7 +12,7 @@ import {
   spanText,
   verifyAudit,
 } from '@hsmlab/audit'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, withVerdict } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'

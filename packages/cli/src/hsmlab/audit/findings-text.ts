@@ -13,8 +13,7 @@ import {
   subjectNamer,
   unlessBackup,
 } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
-import { visible } from '@hsmlab/user-files'
+import { countText, visible } from '@hsmlab/base'
 import { type Colour, verbatim } from '../colour.ts'
 import { COMMAND_MARK } from '../layout/wrap-line.ts'
 import { textTable } from '../table.ts'

@@ -21,7 +21,7 @@ import {
   userView,
   type View,
 } from '@hsmlab/audit'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { verbatim } from '../colour.ts'
 import { titledTable } from '../table.ts'
 

@@ -14,8 +14,8 @@ import {
   userHistory,
   type UserHistory,
 } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { Problem } from '@hsmlab/operator-api'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { whileReading } from './reading.ts'

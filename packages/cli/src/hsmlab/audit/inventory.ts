@@ -13,8 +13,7 @@ import {
   resetNotes,
   secondText,
 } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
-import { visible } from '@hsmlab/user-files'
+import { countText, visible } from '@hsmlab/base'
 import { movedClock } from '../moved-clock.ts'
 import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'

@@ -13,11 +13,10 @@ import {
   proveGrowth,
   proveRecord,
 } from '@hsmlab/audit'
+import { countText, visible } from '@hsmlab/base'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
-import { countText } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { typedPoint } from '../replay/place.ts'
 import { withResets } from '../with-resets.ts'

@@ -27,8 +27,8 @@ import {
   usesAmong,
   unobservedIn,
 } from '@hsmlab/audit'
-import { countText, isoTime } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { countText, isoTime } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { inChunks } from './history-text.ts'
 import { exitOfHistory } from './history.ts'

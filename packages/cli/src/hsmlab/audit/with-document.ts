@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { checkOutputs, writeOutput } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { type Outcome, type CommandResult, commandResult } from '../outcome.ts'
 
 /** The value of an option such as `--sarif [FILE]`. */

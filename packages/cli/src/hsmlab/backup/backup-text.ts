@@ -8,8 +8,7 @@ import {
   type ReturningAccess,
   timeText,
 } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
-import { visible } from '@hsmlab/user-files'
+import { countText, visible } from '@hsmlab/base'
 import { type Colour, verbatim } from '../colour.ts'
 import { fieldText, valueText } from '../replay/diff-text.ts'
 import { textTable, titledTable } from '../table.ts'

@@ -12,7 +12,7 @@ import {
 } from '@hsmlab/audit'
 import { hsmsOf } from '@hsmlab/domain/cluster'
 import { INTERRUPTED, restoreBackup, type RestoreStep } from '@hsmlab/instance'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Colour } from '../colour.ts'
 import { commandResult, EXIT, type Outcome } from '../outcome.ts'
 import type { Common, Context } from '../program/context.ts'

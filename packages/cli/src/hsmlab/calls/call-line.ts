@@ -1,5 +1,5 @@
-import { callMarks, type FollowedCall, hsmsText } from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
+import { callMarks, type FollowedCall, hsmsText } from '@hsmlab/operator-api'
 import { type Colour, verbatim } from '../colour.ts'
 
 /** Most lines then align, although later calls are unknown. */

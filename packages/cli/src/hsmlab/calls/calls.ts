@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
-import { LOCAL_ERROR, type Problem, RecordedCall } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type Problem, RecordedCall } from '@hsmlab/operator-api'
 import type { Colour } from '../colour.ts'
 import { clockFollower, movedClock, onClock } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'

@@ -1,7 +1,7 @@
 import { timeText } from '@hsmlab/audit'
+import { visible } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import type { CallStep, RecordedCall } from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+import type { CallStep, RecordedCall } from '@hsmlab/operator-api'
 import type { Colour } from '../colour.ts'
 import { textTable } from '../table.ts'
 

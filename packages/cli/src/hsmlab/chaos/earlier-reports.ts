@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { incidentReports, pagePath } from '@hsmlab/explore'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { junitOutputs, removeReports, removeScenarioReports, type ReportPaths } from '@hsmlab/scenario'
 
 /** The word that stands for all shipped incidents, unless a file has this name. */

@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile, withHome, writeOutput } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
-import { type AsyncResult, CLI_CALLS, PKCS11_FUNCTIONS } from '@hsmlab/protocol/local'
+import { type AsyncResult, CLI_CALLS, PKCS11_FUNCTIONS } from '@hsmlab/operator-api'
 import { exploreStepOf, junitOutputs, openScenario, quotaArguments, type Recipe, removeReports } from '@hsmlab/scenario'
 import {
   explore,

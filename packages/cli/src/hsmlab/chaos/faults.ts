@@ -2,15 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import {
   ActiveFault,
+  CONTROL_METHODS,
   endangersHsm,
   type Fault,
   faultKind,
-  faultNames,
   type FaultName,
+  faultNames,
   placesNamedBy,
   type ResultOf,
-  CONTROL_METHODS,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { ConfirmLosses } from '../confirm-losses.ts'
 import { textTable } from '../table.ts'
 import { type Outcome, commandResult } from '../outcome.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { PrivateOptions, Warn } from '@hsmlab/instance'
 import { readStrictMode } from '@hsmlab/instance/facts'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { type Command, isOwnClient, isShipped, openScenario, type Recipe, type Scenario } from '@hsmlab/scenario'
 import { EMPTY_RECIPE, recipeOf, setupStep } from '@hsmlab/explore'
 import { upArgumentsError } from '../program/parse-up-arguments.ts'

@@ -1,3 +1,4 @@
+import { composeCommand, shellWord } from '@hsmlab/base'
 import {
   briefParagraphs,
   clientRows,
@@ -8,7 +9,6 @@ import {
   type ScenarioOptions,
   type ScenarioResult,
 } from '@hsmlab/scenario'
-import { composeCommand, shellWord } from '@hsmlab/user-files'
 import { verbatim } from '../colour.ts'
 import { titledTable } from '../table.ts'
 

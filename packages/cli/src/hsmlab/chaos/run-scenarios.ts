@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, isRemote, NOT_RUNNING, system, withControl } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Report, searchPort, SYMPTOM_KINDS } from '@hsmlab/explore'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import {
   hasRandomStep,
   isShipped,

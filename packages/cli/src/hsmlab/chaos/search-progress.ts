@@ -1,6 +1,5 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText, visible } from '@hsmlab/base'
 import { roughTime, type SearchProgress } from '@hsmlab/explore'
-import { visible } from '@hsmlab/user-files'
 import type { HsmlabIo } from '../program/context.ts'
 import { progressBar } from '../progress-bar.ts'
 import { writeText } from '../write-text.ts'

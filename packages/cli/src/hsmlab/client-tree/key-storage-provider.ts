@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { join, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { system } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { credentialsTool, keyStorageProvider } from '@hsmlab/pkcs11-module'
-import type { Problem } from '@hsmlab/protocol/local'
 
 const FILE = 'cloudhsm_ksp.dll'
 const REGISTER_MILLIS_MAX = 120_000

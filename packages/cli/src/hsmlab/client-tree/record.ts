@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { isSystemError, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { parseJson } from '@hsmlab/base'
 import { RECORD_NAME } from '@hsmlab/cloudhsm-cli'
-import { parseJson } from '@hsmlab/event-sourcing'
 import { PROGRAM_FOLDER } from './tree-files.ts'
 
 const RecordCodec = t.strict({

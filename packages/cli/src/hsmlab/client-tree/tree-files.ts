@@ -5,9 +5,9 @@ import { findAbove, type NodeRuntime, packageVersion, system } from '@hsmlab/ada
 import { HOSTNAME_PLACEHOLDER, HSM_PORT } from '@hsmlab/client'
 import { settingsHomeOf, settingsIn, UNCONFIGURED_PATH, whyNoOpenssl } from '@hsmlab/cloudhsm-cli'
 import { JCE_VERSION, jceProvider } from '@hsmlab/jce-provider'
+import type { Problem } from '@hsmlab/operator-api'
 import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@hsmlab/pkcs11-module'
 import type { ClientTool } from '@hsmlab/ports'
-import type { Problem } from '@hsmlab/protocol/local'
 import { providerFiles } from './key-storage-provider.ts'
 import { type FileCopy, launcherText, PROCESSOR_CHECK_PATH, processorCheckText, runtimeFiles } from './runtime-files.ts'
 

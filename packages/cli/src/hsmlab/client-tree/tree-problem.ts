@@ -1,5 +1,5 @@
 import { isSystemError, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 const OTHER_FOLDER = 'Choose another folder with --prefix.'
 

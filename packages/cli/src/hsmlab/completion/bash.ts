@@ -1,4 +1,4 @@
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord } from '@hsmlab/base'
 import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './command-tree.ts'
 
 const args = (list: ReadonlyArray<string>): string => shellWord(list.join(' '))

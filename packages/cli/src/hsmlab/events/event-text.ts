@@ -1,5 +1,5 @@
 import { isoTimeText, type ListedEvent, pointText } from '@hsmlab/audit'
-import { visible, visibleJson } from '@hsmlab/user-files'
+import { visible, visibleJson } from '@hsmlab/base'
 
 /** Events are printed as they are read, so the columns have fixed widths. Longer values shift their own line. */
 export const POINT_WIDTH = 20

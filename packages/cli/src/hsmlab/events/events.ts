@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { type EventFilter, type EventOutput, followEvents, hidesRoutine, failsView, listEvents } from '@hsmlab/audit'
-import { type AsyncResult, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { type AsyncResult, OPERATOR_LOG } from '@hsmlab/operator-api'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { typedPoint } from '../replay/place.ts'

@@ -1,5 +1,5 @@
 import { isoTimeText, type ListedEvent, namedKeyText, pointText } from '@hsmlab/audit'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { type Colour, withRealCodes } from '../colour.ts'
 import { brokenLines, widthOf } from '../layout/wrap-line.ts'
 import { POINT_WIDTH, TYPE_WIDTH } from './event-text.ts'

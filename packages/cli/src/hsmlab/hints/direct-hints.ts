@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { addressText, dataDirectory, type Environment, isRemote } from '@hsmlab/adapter-node/local'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { ownShell } from '../own-shell.ts'
 import type { Common, Context } from '../program/context.ts'
 import { typedPath } from '../start/typed-paths.ts'

@@ -1,4 +1,4 @@
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord } from '@hsmlab/base'
 import { type FirstTest, stepIf, XML_REPORT, xmlCheck } from './first-test.ts'
 import { packageManagerOf, scriptsOf } from './package-json.ts'
 import type { Project } from './project.ts'

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord } from '@hsmlab/base'
 import { stepIf } from './first-test.ts'
 import type { Project } from './project.ts'
 

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord } from '@hsmlab/base'
 import { type FirstTest, stepIf, XML_REPORT, xmlCheck } from './first-test.ts'
 import { hsmlabIn, neighbourIn, type Project, template } from './project.ts'
 

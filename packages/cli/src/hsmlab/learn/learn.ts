@@ -14,9 +14,8 @@ import {
   progressOf,
   responsibilities,
 } from '@hsmlab/learn'
-import { faultViewOf } from '@hsmlab/protocol/local'
 import { exercisesIn } from '@hsmlab/learn/exercises'
-import { LOCAL_ERROR, type LocalError, type Problem, type InstanceStatus } from '@hsmlab/protocol/local'
+import { faultViewOf, type InstanceStatus, LOCAL_ERROR, type LocalError, type Problem } from '@hsmlab/operator-api'
 import type { Colour } from '../colour.ts'
 import { clockFollower, type MovedClock, movedClock, onClock } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
+import { shellWord } from '@hsmlab/base'
 import { type Exercise, isOwnInstance } from '@hsmlab/learn'
-import type { Problem } from '@hsmlab/protocol/local'
-import { shellWord } from '@hsmlab/user-files'
+import type { Problem } from '@hsmlab/operator-api'
 import { startDetached } from '../detach.ts'
 
 /** The data folder for an exercise. `usual`: the folder that other commands would use. */

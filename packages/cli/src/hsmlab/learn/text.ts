@@ -1,5 +1,5 @@
 import { timeText } from '@hsmlab/audit'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime, visible } from '@hsmlab/base'
 import {
   type Cell,
   type Exercise,
@@ -9,8 +9,7 @@ import {
   type Responsibility,
   SERVICES,
 } from '@hsmlab/learn'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { type Colour, verbatim } from '../colour.ts'
 import { textTable } from '../table.ts'
 

@@ -12,8 +12,8 @@ import {
   type Tail,
 } from '@hsmlab/adapter-node/local'
 import { isOfContainers } from '@hsmlab/instance'
+import { printedName, type Problem, storedName } from '@hsmlab/operator-api'
 import { CRASH } from '@hsmlab/ports'
-import { printedName, type Problem, storedName } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { type FileFollower, followLines } from './follow.ts'

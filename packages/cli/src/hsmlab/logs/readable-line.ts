@@ -1,5 +1,4 @@
-import { isObject, parseJson } from '@hsmlab/event-sourcing'
-import { visible } from '@hsmlab/user-files'
+import { isObject, parseJson, visible } from '@hsmlab/base'
 import type { Colour } from '../colour.ts'
 
 /** Parses a JSON log line. `undefined`: the line is plain text, such as crash output. */

@@ -11,7 +11,7 @@ import {
   withControl,
   writeOutput,
 } from '@hsmlab/adapter-node/local'
-import type { CallCounts, Problem } from '@hsmlab/protocol/local'
+import type { CallCounts, Problem } from '@hsmlab/operator-api'
 import { type Limit, limitProblem, type Profile, profileOf, profilePage, withMissingWaits } from '@hsmlab/profile'
 import { EXIT } from '../outcome.ts'
 import type { Context } from '../program/context.ts'

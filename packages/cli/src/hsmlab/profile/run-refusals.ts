@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING, withControl } from '@hsmlab/adapter-node/local'
-import { mergedCauses, probesLines, type RefusalCauses, refusalSummary } from '@hsmlab/protocol/local'
+import { mergedCauses, probesLines, type RefusalCauses, refusalSummary } from '@hsmlab/operator-api'
 import type { Context } from '../program/context.ts'
 import type { Observer } from '../run-command.ts'
 import { writeText } from '../write-text.ts'

@@ -1,5 +1,5 @@
+import { visible } from '@hsmlab/base'
 import { type Profile, profileTables, summaryLines } from '@hsmlab/profile'
-import { visible } from '@hsmlab/user-files'
 import { textTable } from '../table.ts'
 
 /** The page and the JSON have all rows. */

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallFilter } from '@hsmlab/protocol/local'
+import type { CallFilter } from '@hsmlab/operator-api'
 import { EXIT } from '../outcome.ts'
 import { commandUnder, type Common, type Context } from './context.ts'
 

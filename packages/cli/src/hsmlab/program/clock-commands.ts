@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander'
-import { FORWARD_MILLIS_MAX } from '@hsmlab/protocol/local'
+import { FORWARD_MILLIS_MAX } from '@hsmlab/operator-api'
 import { forwardClock, showClock } from '../clock.ts'
 import { confirmLosses, type Consent } from '../confirm-losses.ts'
 import { commandUnder, type Common, type Context, durationArgument } from './context.ts'

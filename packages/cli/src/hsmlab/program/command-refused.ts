@@ -1,4 +1,4 @@
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** A problem that ends a command before its action. */
 export class CommandRefused extends Error {

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { PrivateOptions } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { wholeNumber } from './context.ts'
 import { type Up, upOptionsOf } from './lifecycle-commands.ts'
 import { natsOptions } from './nats-options.ts'

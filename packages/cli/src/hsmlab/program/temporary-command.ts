@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Loan, openHost, type Routing, startLoan, surroundingRun } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { holdInstance } from '../hold-instance.ts'
 import { RUN_EXIT } from '../run-command.ts'
 import { servicesOption } from './services-option.ts'

@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
-import { closest } from '@hsmlab/event-sourcing'
-import { faultNamesWith } from '@hsmlab/protocol/local'
+import { closest } from '@hsmlab/base'
+import { faultNamesWith } from '@hsmlab/operator-api'
 import { withTypedFolder } from '../hints/direct-hints.ts'
 import { manualText } from './manual.ts'
 

@@ -1,5 +1,5 @@
 import { type ClusterContents, type History, type HsmDifference, pointText, type ReplayedCluster } from '@hsmlab/audit'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { verbatim } from '../colour.ts'
 import { textTable } from '../table.ts'
 import { summaryLines, valueText } from './diff-text.ts'

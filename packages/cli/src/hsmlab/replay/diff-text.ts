@@ -7,7 +7,7 @@ import {
   isoTimeText,
   type StatementChange,
 } from '@hsmlab/audit'
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 import { verbatim } from '../colour.ts'
 import { futureNotes } from './moment-text.ts'
 

@@ -1,5 +1,5 @@
 import { type Disruptions, isoTimeText } from '@hsmlab/audit'
-import { affectedText, SOURCE_LABELS } from '@hsmlab/protocol/local'
+import { affectedText, SOURCE_LABELS } from '@hsmlab/operator-api'
 
 /** The faults and outages of a replayed moment. */
 export const disruptionsText = ({ faults, outages, unknown }: Disruptions): string => {

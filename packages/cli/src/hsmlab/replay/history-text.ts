@@ -1,7 +1,7 @@
+import { countText } from '@hsmlab/base'
 import { CLASS_NAMES, KEY_TYPE_NAMES } from '@hsmlab/cloudhsm-cli'
 import { incompleteTexts, type History, type ReplayedService, type ReplayedInstance } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
-import { countText } from '@hsmlab/event-sourcing'
 import { textTable } from '../table.ts'
 import { clusterText } from './cluster-text.ts'
 

@@ -13,7 +13,7 @@ import {
   supersededText,
 } from '@hsmlab/audit'
 import { handleText, type KeyHandle } from '@hsmlab/domain'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { handleOf } from './key-handle.ts'
 

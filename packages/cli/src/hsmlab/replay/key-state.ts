@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { incompleteTexts, type KeyIdentity, keyNamed, type ReplayedInstance } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { keysText } from './cluster-text.ts'
 import { kmsKeysText } from './history-text.ts'
 

@@ -1,5 +1,5 @@
 import { isoTimeText, spanText } from '@hsmlab/audit'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 
 /** A moment on the Region's clock, which is `aheadMicros` ahead of the machine's. */
 type UsedMoment = Readonly<{ atMicros: number; aheadMicros?: number | undefined }>

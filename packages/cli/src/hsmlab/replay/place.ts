@@ -3,7 +3,7 @@ import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { findPoint, type HistoryPoint, parseReference, type TypedPoint } from '@hsmlab/audit'
 import { isUsesLog } from '@hsmlab/audit/replay'
-import { type AsyncResult, OPERATOR_LOG, type Problem } from '@hsmlab/protocol/local'
+import { type AsyncResult, OPERATOR_LOG, type Problem } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
 

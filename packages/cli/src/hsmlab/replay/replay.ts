@@ -12,7 +12,7 @@ import {
   stateAt,
   verifyReplay,
 } from '@hsmlab/audit'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { events } from '../events/events.ts'
 import { type MovedClock, movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult, withVerdict } from '../outcome.ts'

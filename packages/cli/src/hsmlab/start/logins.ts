@@ -1,5 +1,5 @@
 import { READY_MADE } from '@hsmlab/instance/facts'
-import type { ClusterStatus, LoginState } from '@hsmlab/protocol/local'
+import type { ClusterStatus, LoginState } from '@hsmlab/operator-api'
 import type { StartSummary } from '../start-text.ts'
 
 const { admin, cryptoUser } = READY_MADE

@@ -1,6 +1,6 @@
 /** The status on a terminal. Its top may scroll away, so healthy details are counted, and outages come last. */
 
-import { countText } from '@hsmlab/event-sourcing'
+import { countText, visible } from '@hsmlab/base'
 import {
   type ActiveFault,
   type ClusterStatus,
@@ -12,8 +12,7 @@ import {
   isAtFault,
   type OutageCause,
   STATE_LABELS,
-} from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+} from '@hsmlab/operator-api'
 import { activeFaultsText } from '../chaos/faults.ts'
 import type { Colour } from '../colour.ts'
 import { agreement, clusterText, clusterWarnings, lockLines, observedState, stateOf } from './cluster-text.ts'

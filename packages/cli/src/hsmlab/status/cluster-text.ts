@@ -1,11 +1,11 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import {
   type ClusterStatus,
   type ComponentState,
   type HsmStatus,
   type InstanceStatus,
   isAnswering,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { Colour } from '../colour.ts'
 import { narrowTable, wrapped } from '../table.ts'
 import { stateText } from './diagnosis-text.ts'

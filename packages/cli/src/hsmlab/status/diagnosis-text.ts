@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText, visible } from '@hsmlab/base'
 import {
   CAPABILITY_TITLES,
   type ComponentState,
@@ -9,8 +9,7 @@ import {
   type OutageCause,
   STATE_LABELS,
   VERDICT_LABELS,
-} from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+} from '@hsmlab/operator-api'
 import type { Colour } from '../colour.ts'
 import { textTable, wrapped } from '../table.ts'
 

@@ -12,7 +12,7 @@ import {
   withControl,
 } from '@hsmlab/adapter-node/local'
 import { outdatedVolumes } from '@hsmlab/instance'
-import { LOCAL_ERROR, type Problem, InstanceStatus } from '@hsmlab/protocol/local'
+import { InstanceStatus, LOCAL_ERROR, type Problem } from '@hsmlab/operator-api'
 import type { WatchOutput } from '../calls/calls.ts'
 import { type Colour, ownCode } from '../colour.ts'
 import { type MovedClock, type StatusOnClock, statusOnClock } from '../moved-clock.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClientMethods, EventOf, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
+import type { ClientMethods, EventOf, LocalError, ParamsOf, ResultOf } from '@hsmlab/operator-api'
 import type { CommandContext } from '../command.ts'
 
 type Methods = Omit<ClientMethods, 'clusters'>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { HsmInfo } from '@hsmlab/protocol'
 import type { CliCommand } from '../command.ts'
 import { CLUSTER_ID, PASSWORD } from '../options.ts'

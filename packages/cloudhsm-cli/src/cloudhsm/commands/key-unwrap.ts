@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { textOf } from '../../syntax/given.ts'

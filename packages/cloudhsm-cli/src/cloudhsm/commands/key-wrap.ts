@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { textOf } from '../../syntax/given.ts'

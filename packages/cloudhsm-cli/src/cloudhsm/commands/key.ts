@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange } from '@hsmlab/domain/hsm'
+import type { SearchPurpose } from '@hsmlab/operator-api'
 import { KeyChangeCodec } from '@hsmlab/protocol'
-import type { SearchPurpose } from '@hsmlab/protocol/local'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments } from '../../syntax/syntax.ts'
 import { countOf, textOf, textsOf } from '../../syntax/given.ts'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64 } from '@hsmlab/base'
 import {
   curveOfEcParams,
   ecPointOf,
@@ -11,7 +12,6 @@ import {
 } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { ObjectAttributes } from '@hsmlab/domain/hsm'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { CommandContext } from '../command.ts'
 import { pemText } from '../key/pem-text.ts'
 import type { LocalKeyView } from '../key/view.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { SearchPurpose } from '@hsmlab/operator-api'
 import type { KeyFilter } from '@hsmlab/protocol'
-import type { SearchPurpose } from '@hsmlab/protocol/local'
 import type { CommandContext } from '../command.ts'
 import type { CliArguments } from '../../syntax/syntax.ts'
 import { textsOf } from '../../syntax/given.ts'

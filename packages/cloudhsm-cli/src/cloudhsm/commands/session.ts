@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Username } from '@hsmlab/domain'
 import type { Role } from '@hsmlab/protocol'
 import type { CliOption } from '../../syntax/syntax.ts'

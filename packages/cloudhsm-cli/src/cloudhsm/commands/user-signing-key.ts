@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { textOf } from '../../syntax/given.ts'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'

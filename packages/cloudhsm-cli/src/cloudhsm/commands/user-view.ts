@@ -1,5 +1,5 @@
 import type * as t from 'io-ts'
-import type { LocalUser } from '@hsmlab/protocol/local'
+import type { LocalUser } from '@hsmlab/operator-api'
 
 /** CloudHSM has only this MFA strategy. */
 const strategies = (has: boolean | 'inconsistent') =>

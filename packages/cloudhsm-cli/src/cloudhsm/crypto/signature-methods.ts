@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/base'
 import { digestInfo, HASHES } from '@hsmlab/crypto'
-import { equalBytes } from '@hsmlab/event-sourcing'
 import { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { countOf, textOf } from '../../syntax/given.ts'

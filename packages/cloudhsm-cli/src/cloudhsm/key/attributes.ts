@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { hexBytes, numberBytes } from './hex.ts'
 import { CLASS_NAMES, CURVES, KEY_TYPE_NAMES, keyFor, ML_DSA_ALGORITHMS } from './names.ts'
 

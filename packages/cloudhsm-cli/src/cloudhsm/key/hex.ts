@@ -1,4 +1,4 @@
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 
 /** `0x` and two digits for each byte. `0x` alone means no bytes. */
 export const hexText = (bytes: Base64): string => `0x${fromBase64(bytes).toHex()}`

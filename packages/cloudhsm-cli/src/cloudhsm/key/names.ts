@@ -1,6 +1,6 @@
+import { type Base64, toBase64 } from '@hsmlab/base'
 import { type CurveName, ecParams, ed25519Params, type MlDsaParameterSet } from '@hsmlab/crypto'
 import type { KeyClass, KeyType } from '@hsmlab/domain/hsm'
-import { type Base64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKP } from '@hsmlab/pkcs11'
 
 /** CloudHSM CLI's names for key classes and key types ("Key attributes for CloudHSM CLI"). */

@@ -1,4 +1,4 @@
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 
 /** PEM with lines of 64 characters (RFC 7468 §2). */
 export const pemText = (label: string, der: Uint8Array): string =>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64 } from '@hsmlab/base'
 import { CKM, CKZ, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { countOf, textOf } from '../../syntax/given.ts'

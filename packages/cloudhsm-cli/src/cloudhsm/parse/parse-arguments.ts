@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { parseCommand, refused } from '../../syntax/parse-command.ts'
 import type { ParseResult, HelpOrError } from '../../syntax/syntax.ts'
 import type { CliCommand } from '../command.ts'

@@ -22,7 +22,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import { CKR, type Rejection } from '@hsmlab/pkcs11'
 import { byRule } from '@hsmlab/ports'
 import { OPERATION } from '@hsmlab/protocol'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Base64 } from '@hsmlab/event-sourcing'
+import type { Base64 } from '@hsmlab/base'
 import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Base64 } from '@hsmlab/base'
 import type { KeyHandle, Username } from '@hsmlab/domain'
 import { type KeyRecord, USER_EXISTS } from '@hsmlab/domain/hsm'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { byRule } from '@hsmlab/ports'
 import type { Role } from '@hsmlab/protocol'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { programName } from '@hsmlab/operator-api'
 import type { ProgramIdentity } from '@hsmlab/ports'
 import type { KeyFilter } from '@hsmlab/protocol'
-import { programName } from '@hsmlab/protocol/local'
 import type { Application, ClientResult } from '../api.ts'
 import { isPublic, namesIn, type Searcher } from '../calls/empty-searches.ts'
 import type { ApplicationState } from '../state.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/base'
 import type { KeyHandle } from '@hsmlab/domain'
-import { equalBytes } from '@hsmlab/event-sourcing'
 import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import { LENIENT } from '@hsmlab/ports'
 import {

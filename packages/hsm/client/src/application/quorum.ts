@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import {
   type AdminService,
   approvalRecords,
@@ -9,7 +10,6 @@ import {
   type TokenTimeouts,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ApprovalSignature } from '@hsmlab/protocol'
 import type { Consensus, ClientResult } from '../api.ts'
 import { ABSENT_MILLIS } from '../limits.ts'

@@ -17,9 +17,9 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
-import { invariant } from '@hsmlab/event-sourcing'
 import { isReachable } from '../cluster/reach.ts'
 import { ABSENT_MILLIS, AVAILABILITY_HOLDERS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import { type AskResult, ask } from '../link/ask.ts'

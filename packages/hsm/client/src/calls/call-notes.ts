@@ -1,7 +1,7 @@
+import type { LatestRefusals } from '@hsmlab/operator-api'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { TraceContext, Tracer } from '@hsmlab/ports'
 import type { RequestTimes } from '@hsmlab/protocol'
-import type { LatestRefusals } from '@hsmlab/protocol/local'
 import type { ProgramWatch, RefusedProgram } from '../program-watch.ts'
 import type { EmptySearches } from './empty-searches.ts'
 

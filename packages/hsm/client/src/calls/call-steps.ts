@@ -1,5 +1,5 @@
+import type { CallPlace, CallStep } from '@hsmlab/operator-api'
 import { CKM, nameOf, type Rejection } from '@hsmlab/pkcs11'
-import type { CallPlace, CallStep } from '@hsmlab/protocol/local'
 import type { CallNotes, CallSubject, HsmAttempt } from './call-notes.ts'
 
 /** A completed call. Times are monotonic milliseconds. */

@@ -5,8 +5,8 @@
  * again after its login. A search is therefore forgotten when its program finds a key of that name, or its user creates one.
  */
 
+import type { EmptySearch } from '@hsmlab/operator-api'
 import type { KeyFilter } from '@hsmlab/protocol'
-import type { EmptySearch } from '@hsmlab/protocol/local'
 
 const NAMES_MAX = 100
 const SEARCHERS_MAX = 8

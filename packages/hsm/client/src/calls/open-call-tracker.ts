@@ -1,5 +1,5 @@
+import { errorKindOf, latestRefusals, type RecordedCall } from '@hsmlab/operator-api'
 import type { HasClock, MayTrace } from '@hsmlab/ports'
-import { errorKindOf, latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
 import type { CallTracker, CallNotes } from './call-notes.ts'
 import { type EndedCall, stepsOf } from './call-steps.ts'
 import { emptySearches } from './empty-searches.ts'

@@ -1,6 +1,6 @@
 import { handleText } from '@hsmlab/domain'
+import type { CallKind, CallStep, NewRefusal, RecordedCall } from '@hsmlab/operator-api'
 import { reasonOf, type Rejection } from '@hsmlab/pkcs11'
-import type { CallKind, CallStep, NewRefusal, RecordedCall } from '@hsmlab/protocol/local'
 import type { CallNotes } from './call-notes.ts'
 import { type EndedCall, mechanismOf, stepsOf } from './call-steps.ts'
 

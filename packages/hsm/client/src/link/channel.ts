@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import { channel, type ChannelEnv, FRAME_OVERHEAD_BYTES, handshake } from '@hsmlab/crypto'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientCredentials } from '@hsmlab/ports'
 import { CHANNEL_ID_SIZE, channelPrologue, ClientProof, clientStatement, ListenerIdentity } from '@hsmlab/protocol'
 import { readBytes, writeBytes } from '../json.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import { type RequestFailure, sleep, subject } from '@hsmlab/ports'
 import { type ListenerIdentity, type Membership, subjects } from '@hsmlab/protocol'
 import { BEAT_MILLIS, CONNECT_MILLIS, RECONNECT_BACKOFF, RECONNECT_MILLIS, SUSPECT_MILLIS } from '../limits.ts'

@@ -21,8 +21,8 @@
  */
 
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
+import { invariant } from '@hsmlab/base'
 import { scratchRoom } from '@hsmlab/crypto'
-import { invariant } from '@hsmlab/event-sourcing'
 import {
   BEAT_ROW_OPERATION,
   CLOSING_ROW,

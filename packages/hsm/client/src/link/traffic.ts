@@ -1,6 +1,6 @@
+import { addTraffic, countSignature, type HsmTraffic, latencyBin, type SigningTime } from '@hsmlab/operator-api'
 import { CKR } from '@hsmlab/pkcs11'
 import { OPERATION, OPERATION_NAMES } from '@hsmlab/protocol'
-import { addTraffic, countSignature, type HsmTraffic, latencyBin, type SigningTime } from '@hsmlab/protocol/local'
 import type { OperationTraffic } from '../api.ts'
 import { THROTTLED } from '../limits.ts'
 import type { Reply } from '../state.ts'

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { mutex } from '@hsmlab/base'
 import type { ClusterId } from '@hsmlab/domain'
-import { mutex } from '@hsmlab/event-sourcing'
+import type { LocalError } from '@hsmlab/operator-api'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { LENIENT, type Strictness } from '@hsmlab/ports'
-import type { LocalError } from '@hsmlab/protocol/local'
 import type { Application, ClientResult, ClusterClient } from '../api.ts'
 import type { NeedsWatch } from '../program-watch.ts'
 

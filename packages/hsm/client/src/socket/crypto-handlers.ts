@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { curveOfEcParams, weakDigestUnderCurve } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import type { ClientMethods, LocalHandlers } from '@hsmlab/operator-api'
 import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { refusedBy } from '@hsmlab/ports'
-import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult } from '../api.ts'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ClientMethods, LocalHandlers } from '@hsmlab/operator-api'
 import { refuse } from '@hsmlab/pkcs11'
 import { refusedBy } from '@hsmlab/ports'
-import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 type MtlsMethod = 'mtls' | 'registerTrustAnchor' | 'deregisterTrustAnchor' | 'setMtlsLevel'

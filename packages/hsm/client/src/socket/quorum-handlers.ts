@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
-import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
+import type { ClientMethods, LocalHandlers } from '@hsmlab/operator-api'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 type QuorumMethod =

@@ -1,5 +1,5 @@
+import type { SearchPurpose } from '@hsmlab/operator-api'
 import type { Rejection } from '@hsmlab/pkcs11'
-import type { SearchPurpose } from '@hsmlab/protocol/local'
 import type { Application } from '../api.ts'
 
 /** Records the refusal of a command that has only searched for its key. `handle` is missing unless exactly one key matches. */

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
+import type { ClientMethods, LocalError, LocalHandlers } from '@hsmlab/operator-api'
 import { refusedBy } from '@hsmlab/ports'
 import { areHsm2m } from '@hsmlab/protocol'
-import type { ClientMethods, LocalError, LocalHandlers } from '@hsmlab/protocol/local'
 import type { ClusterUser } from '../api.ts'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 

@@ -1,7 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
-import { CKR, type CkrName, refuse, rejection } from '@hsmlab/pkcs11'
-import { type CallWatch, ruleNote, type Strictness } from '@hsmlab/ports'
+import { type Base64, fromBase64 } from '@hsmlab/base'
 import {
   CLIENT_METHODS,
   type ClientMethods,
@@ -9,7 +7,9 @@ import {
   type LocalHandlers,
   type LocalPeer,
   serveLocal,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { CKR, type CkrName, refuse, rejection } from '@hsmlab/pkcs11'
+import { type CallWatch, ruleNote, type Strictness } from '@hsmlab/ports'
 import type { CallTracker, CallWatchers } from '../calls/call-notes.ts'
 import { CLI_CALL } from '../calls/record-of.ts'
 import type { Application, ClientResult } from '../api.ts'

@@ -1,4 +1,4 @@
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import type { CertificateRejection } from '@hsmlab/ports'
 
 /** The reason why an HSM's hello or a membership is rejected. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier } from '@hsmlab/ports'
 import { HsmHello, type Membership, type SignedMembership, staticKeyStatement } from '@hsmlab/protocol'
 import { readBytes } from '../json.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { decodeJson, fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { decodeJson, fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { Membership, type SignedMembership } from '@hsmlab/protocol'
 import type { TrustFailure } from './trust-failure.ts'
 

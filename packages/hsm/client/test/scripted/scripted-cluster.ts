@@ -1,7 +1,7 @@
+import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import type { Primitives } from '@hsmlab/crypto'
-import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Bus, LENIENT, STRICT, subject } from '@hsmlab/ports'
 import { memoryBus, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type Member, Membership, type SignedMembership, subjects } from '@hsmlab/protocol'

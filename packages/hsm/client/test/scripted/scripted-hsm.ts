@@ -1,8 +1,8 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { canonicalJson, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { channel, type Channel, handshake } from '@hsmlab/crypto'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
-import { canonicalJson, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { subject } from '@hsmlab/ports'
 import {
   BEAT_ROW_OPERATION,

@@ -1,6 +1,6 @@
+import { toBase64 } from '@hsmlab/base'
 import type { KeyHandle, Stamp, Username } from '@hsmlab/domain'
 import type { KeyRecord, Tombstone } from '@hsmlab/domain/hsm'
-import { toBase64 } from '@hsmlab/event-sourcing'
 
 const SOME = toBase64(Uint8Array.of(1, 2, 3))
 

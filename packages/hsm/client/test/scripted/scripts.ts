@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs11'
 import { bodiesOf, type KeyView, type OperationName, type ReplyOf, type RequestOf } from '@hsmlab/protocol'
 import { accept, type ScriptedHsm, type ScriptedReply } from './scripted-api.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import type { Ed25519KeyPair, Primitives } from '@hsmlab/crypto'
-import { fromBase64, toBase64, Base64Codec } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier } from '@hsmlab/ports'
 
 /** A fake certificate consists of the CA's name and an Ed25519 key. Real X.509 is tested with the adapters. */

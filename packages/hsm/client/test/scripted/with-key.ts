@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { KeyHandle } from '@hsmlab/domain'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { Application } from '../../src/api.ts'
 import { scriptedCluster, type ScriptedClusterOptions } from './scripted-cluster.ts'

@@ -1,5 +1,5 @@
 import { hexToBytes } from '@noble/hashes/utils.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { DER, der, readAll } from './der.ts'
 import { privateKeyInfo, readPrivateKeyInfo, readSubjectPublicKeyInfo, subjectPublicKeyInfo } from './key-info.ts'
 

@@ -1,5 +1,5 @@
 import { concatBytes, hexToBytes } from '@noble/hashes/utils.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { DER, der, derUnsigned, readAll, unsignedOf } from './der.ts'
 import {
   type KeyInfo,

@@ -1,6 +1,6 @@
 import { aeskw, aeskwp, cbc, cmac, ctr, ecb, gcm } from '@noble/ciphers/aes.js'
 import { concatBytes } from '@noble/hashes/utils.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { xorBytes } from '../bytes.ts'
 import type { AesKey } from '../processor/backend.ts'
 import { nobleHmac } from './hash.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { bitLength, bytesToNumber } from '../bytes.ts'
 import type { CryptoEngine, RsaKeyPair } from '../engine.ts'
 import type { CryptoBackend } from '../processor/backend.ts'

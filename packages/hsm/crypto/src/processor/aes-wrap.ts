@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { MechanismParameter } from '@hsmlab/pkcs11'
 import type { CryptoResult } from '../engine.ts'
 import type { AesKey, Direction } from './backend.ts'

@@ -1,6 +1,6 @@
 import { ghash } from '@noble/ciphers/_polyval.js'
 import { concatBytes } from '@noble/hashes/utils.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { xorBytes } from '../bytes.ts'
 import type { AesKey } from './backend.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import type { MechanismParameter, Rejection } from '@hsmlab/pkcs11'
 import type { CryptoResult } from '../engine.ts'
 import { hashOfMechanism, hashOfMgf } from '../hashes.ts'

@@ -1,5 +1,5 @@
 import { concatBytes } from '@noble/hashes/utils.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { type Hasher, masked } from './mask.ts'
 
 /** The message hash, the MGF1 hash, and the salt length in bytes. */

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import { sha256 as pureSha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, utf8Bytes } from '@hsmlab/base'
 import { type HsmId, HsmIdCodec } from '../identifiers.ts'
 import { AuditRecord, Count } from './audit-record.ts'
 

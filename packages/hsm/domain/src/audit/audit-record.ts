@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 import { HsmIdCodec } from '../identifiers.ts'
 import { AUDIT_OPCODE, LOG_TYPE, USER_TYPE } from './opcodes.ts'
 

@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 
 /** `MM/DD/YY HH:MM:SS.uuuuuu` (UTC) of wall microseconds since 1970-01-01T00:00:00Z. */
 export const auditTime = (timeMicros: number): string =>

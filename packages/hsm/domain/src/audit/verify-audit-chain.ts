@@ -1,4 +1,4 @@
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import type { HsmId } from '../identifiers.ts'
 import { longestIncreasing } from './longest-increasing.ts'
 import { auditHash, type AuditHead, type ChainedAuditRecord, emptyAuditHead, type Sha256 } from './audit-chain.ts'

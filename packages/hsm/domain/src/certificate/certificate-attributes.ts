@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/base'
 import { KEY_ATTRIBUTES, type KeyAttributes, KeyClass } from '../key/attributes.ts'
 
 const MANDATORY = { CKA_SUBJECT: Base64Codec, CKA_VALUE: Base64Codec }

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
 import { KeyHandleCodec, StampCodec } from '../identifiers.ts'
 import { CertificateTemplate } from './certificate-attributes.ts'
 

@@ -1,4 +1,4 @@
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64 } from '@hsmlab/base'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { ID_BYTES_MAX, LABEL_BYTES_MAX } from '../key/template-rules.ts'
 import type { CertificateTemplate } from './certificate-attributes.ts'

@@ -1,4 +1,5 @@
-import type { EventOf, Message, Tagged } from '@hsmlab/event-sourcing'
+import type { Message, Tagged } from '@hsmlab/base'
+import type { EventOf } from '@hsmlab/event-sourcing'
 import type { BackupId, ClusterId } from '../identifiers.ts'
 import type { BACKUP_EVENTS } from './codec.ts'
 import type { BackupState, Tag, AccountRegion } from './messages.ts'

@@ -1,4 +1,4 @@
-import { type Base64, canonicalJson } from '@hsmlab/event-sourcing'
+import { type Base64, canonicalJson } from '@hsmlab/base'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '../identifiers.ts'
 import type { Networks } from '../network/networks.ts'
 import type * as M from './messages.ts'

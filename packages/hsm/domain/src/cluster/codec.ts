@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, type FactCodec, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
+import { type EventOf, type FactCodec, tableFacts } from '@hsmlab/event-sourcing'
 import { eventStruct } from '../event-struct.ts'
 import { AvailabilityZoneCodec, BackupIdCodec, ClusterIdCodec, HsmIdCodec } from '../identifiers.ts'
 

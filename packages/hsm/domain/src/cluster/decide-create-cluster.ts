@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import { chooseSource } from './choose-source.ts'
 import { clustersOf, type ControlPlane } from './cluster.ts'
 import type { Decision, Limits } from './decision.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import { type Cluster, type ControlPlane, hsmsOf, stateOf } from './cluster.ts'
 import { type Decision, facts, findCluster, forbids, nothingNew } from './decision.ts'
 import { HSM_TYPES } from './hsm-types.ts'

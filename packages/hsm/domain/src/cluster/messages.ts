@@ -1,5 +1,6 @@
 import type { TypeOf } from 'io-ts'
-import type { Base64, EventOf, Fact, Message, Tagged } from '@hsmlab/event-sourcing'
+import type { Base64, Message, Tagged } from '@hsmlab/base'
+import type { EventOf, Fact } from '@hsmlab/event-sourcing'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '../identifiers.ts'
 import type { BackupRejection, BackupReport, BackupRequest } from './backup-messages.ts'
 import type { BackupCounts, Certificates, CLUSTER_EVENTS, Source } from './codec.ts'

@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import type { AvailabilityZone } from '../identifiers.ts'
 
 /** The Regions that every account has ("AWS Regions", AWS Regions and Availability Zones). Others work when they are named. */

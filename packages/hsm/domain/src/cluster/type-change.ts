@@ -1,4 +1,4 @@
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { BackupId } from '../identifiers.ts'
 import type { Cluster, ClusterBackup, Hsm } from './cluster.ts'
 

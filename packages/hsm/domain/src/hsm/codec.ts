@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, type FactCodec, struct, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/base'
+import { type EventOf, type FactCodec, tableFacts } from '@hsmlab/event-sourcing'
 import {
   AvailabilityZoneCodec,
   ClusterIdCodec,

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Base64 } from '@hsmlab/event-sourcing'
+import type { Base64 } from '@hsmlab/base'
 import { rejection } from '@hsmlab/pkcs11'
 import type { CommandId } from '../identifiers.ts'
 import { QUORUM_VALUE_MAX, type QuorumValues, type TokenTimeouts } from '../quorum/quorum-policy.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { canonicalJson } from '@hsmlab/event-sourcing'
+import { canonicalJson } from '@hsmlab/base'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { CommandId, Username } from '../identifiers.ts'
 import type { KeyRecord } from '../key/key-record.ts'

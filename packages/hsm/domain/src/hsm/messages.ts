@@ -1,6 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { TypeOf } from 'io-ts'
-import type { Base64, EventOf, Fact } from '@hsmlab/event-sourcing'
+import type { Base64 } from '@hsmlab/base'
+import type { EventOf, Fact } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { Username } from '../identifiers.ts'
 import type { QuorumService } from '../quorum/quorum-service.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Base64 } from '@hsmlab/event-sourcing'
+import type { Base64 } from '@hsmlab/base'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { SigningKey } from '../quorum/signing-key.ts'
 

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, parseJson, quickDecoder } from '@hsmlab/event-sourcing'
+import { Base64Codec, parseJson, quickDecoder } from '@hsmlab/base'
 import { type KeyHandle, StampCodec, UsernameCodec } from '../identifiers.ts'
 import { CertificateRecord } from '../certificate/certificate-record.ts'
 import { KeyRecord, Tombstone } from '../key/key-record.ts'

@@ -1,4 +1,4 @@
-import { type Base64, canonicalJson, canonicalJsonParts } from '@hsmlab/event-sourcing'
+import { type Base64, canonicalJson, canonicalJsonParts } from '@hsmlab/base'
 import type { KeyHandle, Stamp, Username } from '../identifiers.ts'
 import type { CertificateRecord } from '../certificate/certificate-record.ts'
 import type { KeyRecord, Tombstone } from '../key/key-record.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { Base64Codec, canonicalJson, parseJson, struct } from '@hsmlab/event-sourcing'
+import { Base64Codec, canonicalJson, parseJson, struct } from '@hsmlab/base'
 import { KeyQuorum } from '../quorum/quorum-policy.ts'
 
 export const KeyClass = t.keyof({ CKO_SECRET_KEY: null, CKO_PUBLIC_KEY: null, CKO_PRIVATE_KEY: null })

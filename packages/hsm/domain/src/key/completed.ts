@@ -1,4 +1,4 @@
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import type { FixedAttributes, KeyTemplate, MutableAttributes } from './attributes.ts'
 import type { KeyKind } from './template-rules.ts'
 

@@ -1,4 +1,4 @@
-import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
+import { fromBase64, utf8Text } from '@hsmlab/base'
 import type { MutableAttributes } from './attributes.ts'
 
 /** A key in a message, for a user who may see it: `key "orders"`. Control characters of the label are escaped. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import { checkMechanism, type ClusterMode, type MechanismFunction, mechanismFacts } from '@hsmlab/crypto'
-import { invariant } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
 import { withDefaultAttributes, generatedBy, type NewKey } from './completed.ts'

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Base64, Base64Codec, canonicalJson, decodeQuickly, parseJson } from '@hsmlab/event-sourcing'
+import { type Base64, Base64Codec, canonicalJson, decodeQuickly, parseJson } from '@hsmlab/base'
 import { type KeyHandle, KeyHandleCodec, UsernameCodec } from '../identifiers.ts'
 import { FixedAttributes, MutableAttributes } from './attributes.ts'
 import { type KeyRecord, VersionVector, Shares, Stamps } from './key-record.ts'

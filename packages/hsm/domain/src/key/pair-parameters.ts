@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import {
   allowsKeySize,
   bytesToNumber,
@@ -11,7 +12,6 @@ import {
   NON_FIPS_HINT,
   type ClusterMode,
 } from '@hsmlab/crypto'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
 import type { ValueAttributes } from './completed.ts'

@@ -1,4 +1,4 @@
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64 } from '@hsmlab/base'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { TRUST_IS_FOR_ADMINS } from './access.ts'
 import type { KeyClass, KeyTemplate, KeyType, MutableAttributeName } from './attributes.ts'

@@ -1,3 +1,4 @@
+import { toBase64 } from '@hsmlab/base'
 import {
   checkValue,
   type CryptoEngine,
@@ -8,7 +9,6 @@ import {
   type KeyMaterial,
   ML_DSA_PARAMETER_SETS,
 } from '@hsmlab/crypto'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import type { FixedAttributes } from './attributes.ts'
 import type { NewKey } from './completed.ts'
 

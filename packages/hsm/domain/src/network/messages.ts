@@ -1,4 +1,5 @@
-import type { EventOf, Fact, Message, Tagged } from '@hsmlab/event-sourcing'
+import type { Message, Tagged } from '@hsmlab/base'
+import type { EventOf, Fact } from '@hsmlab/event-sourcing'
 import type { Tag, Vpc, AccountRegion } from '../cluster/messages.ts'
 import type { AvailabilityZone } from '../identifiers.ts'
 import type { NETWORK_EVENTS } from './codec.ts'

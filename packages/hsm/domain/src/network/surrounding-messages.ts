@@ -1,4 +1,5 @@
-import type { EventOf, Message } from '@hsmlab/event-sourcing'
+import type { Message } from '@hsmlab/base'
+import type { EventOf } from '@hsmlab/event-sourcing'
 import type { Tag } from '../cluster/messages.ts'
 import type { SURROUNDING_EVENTS } from './codec.ts'
 import type { GroupRule } from './messages.ts'

@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Username } from '../identifiers.ts'
 import type { QuorumService } from './quorum-service.ts'
 

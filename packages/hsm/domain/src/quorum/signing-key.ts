@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
 
 /**
  * A user's public signing key, as the SubjectPublicKeyInfo of an RSA-2048 key held outside the HSM. It verifies quorum approvals and, with

@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { KeyHandle } from '../identifiers.ts'
 import type { KeyEntry } from './entry.ts'
 

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { type Base64, canonicalJson, equalBytes, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Base64, canonicalJson, equalBytes, fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import { CertificateRecord } from '../certificate/certificate-record.ts'
 import type { Username } from '../identifiers.ts'
 import { KeyRecord, type VersionVector, type Shares, Tombstone } from '../key/key-record.ts'

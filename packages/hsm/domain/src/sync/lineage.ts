@@ -1,5 +1,5 @@
+import { utf8Bytes } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Hmac } from './entry.ts'
 
 type KeyDerivation = Pick<Primitives, 'hkdfSha256' | 'hmacSha256'>

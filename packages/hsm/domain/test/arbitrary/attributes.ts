@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
+import { type Base64, toBase64 } from '@hsmlab/base'
 import { ecParams } from '@hsmlab/crypto'
-import { type Base64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKM } from '@hsmlab/pkcs11'
 import {
   type FixedAttributes,

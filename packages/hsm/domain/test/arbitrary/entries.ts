@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CertificateRecord } from '../../src/certificate/certificate-record.ts'
 import type { HsmId, KeyHandle, Stamp, Username } from '../../src/identifiers.ts'
 import type { MutableAttributeName, MutableAttributes } from '../../src/key/attributes.ts'

@@ -1,4 +1,4 @@
-import { type Base64 } from '@hsmlab/event-sourcing'
+import type { Base64 } from '@hsmlab/base'
 import type { ClusterEvent, ClusterFact } from '../../src/cluster/messages.ts'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '../../src/index.ts'
 import { type ClusterCommand, type ClusterReport, defaultVpc } from '../../src/cluster/index.ts'

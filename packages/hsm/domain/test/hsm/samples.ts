@@ -1,4 +1,4 @@
-import { type Base64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Base64, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId, CommandId, HsmId, KeyHandle, Stamp, Username } from '../../src/index.ts'
 import {
   blankHsm,

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { fc, testProp } from '@fast-check/ava'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { keyRecord } from '../arbitrary/entries.ts'
 import {

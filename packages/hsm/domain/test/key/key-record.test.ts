@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { canonicalJson } from '@hsmlab/event-sourcing'
+import { canonicalJson } from '@hsmlab/base'
 import { KeyRecord, sharedWith } from '../../src/hsm/index.ts'
 import type { Stamp } from '../../src/index.ts'
 import { alice, record, stampAt } from '../hsm/samples.ts'

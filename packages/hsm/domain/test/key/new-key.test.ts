@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import { type ClusterMode, CURVE_NAMES, ecParams, ed25519Params } from '@hsmlab/crypto'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { CKM, type Rejection } from '@hsmlab/pkcs11'
 import { type KeyTemplate, newKeyPair, newSecretKey, toTemplateText } from '../../src/hsm/index.ts'
 

@@ -1,6 +1,6 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
-import { canonicalJson } from '@hsmlab/event-sourcing'
+import { canonicalJson } from '@hsmlab/base'
 import { keyRecord } from '../arbitrary/entries.ts'
 import { plainRecord } from '../arbitrary/index.ts'
 import type { KeyHandle } from '../../src/identifiers.ts'

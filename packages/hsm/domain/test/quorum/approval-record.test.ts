@@ -1,6 +1,6 @@
 import test from 'ava'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import { approvalRecord, approvalRecords, keyOfRecord } from '../../src/hsm/index.ts'
 import type { Username } from '../../src/index.ts'
 

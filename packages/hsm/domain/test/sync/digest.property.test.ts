@@ -1,6 +1,6 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import {
   BUCKET_COUNT,
   bucketOf,

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { emptyDigest, KeyEntryCodec, lineage, macHolds, peerHmac, rootDigest, withEntry } from '../../src/hsm/index.ts'
 import { entryBytes, entryMac } from '../../src/sync/entry.ts'
 

@@ -1,5 +1,5 @@
 import { fc, testProp } from '@fast-check/ava'
-import { canonicalJson } from '@hsmlab/event-sourcing'
+import { canonicalJson } from '@hsmlab/base'
 import { certificatesOfOneHandle } from '../arbitrary/entries.ts'
 import { convergedKey, isKey, isTombstone, type KeyEntry, macHolds, mergeEntry } from '../../src/hsm/index.ts'
 import { entriesOfOneHandle, sampleLineage } from '../arbitrary/index.ts'

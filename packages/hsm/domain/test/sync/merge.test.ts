@@ -1,5 +1,5 @@
 import test from 'ava'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import {
   type KeyRecord,
   mergeEntry,

@@ -1,5 +1,5 @@
 import { fc, testProp } from '@fast-check/ava'
-import { canonicalJson } from '@hsmlab/event-sourcing'
+import { canonicalJson } from '@hsmlab/base'
 import { isTombstone } from '../../src/hsm/index.ts'
 import { action, runHistory } from './replicas.ts'
 

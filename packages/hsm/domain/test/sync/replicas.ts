@@ -1,6 +1,6 @@
 import { fc } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import {
   isKey,
   type KeyEntry,

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import { checkMechanism, mechanismFacts } from '@hsmlab/crypto'
-import { invariant } from '@hsmlab/event-sourcing'
 import { CKM, nameOf } from '@hsmlab/pkcs11'
 import { DONE, type Reply, whenDone } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'

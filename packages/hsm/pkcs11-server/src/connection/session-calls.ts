@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 import { CKF, CKS, CKU, refuse } from '@hsmlab/pkcs11'
 import { refusedBy } from '@hsmlab/ports'
 import { type CallResult, DONE } from '../call-result.ts'

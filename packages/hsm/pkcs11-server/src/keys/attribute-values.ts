@@ -1,3 +1,4 @@
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import {
   fromTemplateText,
   type InnerTemplate,
@@ -7,7 +8,6 @@ import {
   type TemplateText,
   toTemplateText,
 } from '@hsmlab/domain/hsm'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKA, type CkaName, CKK, type CkkName, CKO, type CkoName, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { type AttributeValue, ULONG_SIZE } from '../attribute.ts'
 

@@ -1,6 +1,6 @@
+import { fromBase64 } from '@hsmlab/base'
 import { type CurveName, CURVES, curveOfEcParams, type KeyTypeName } from '@hsmlab/crypto'
 import type { ObjectAttributes } from '@hsmlab/domain/hsm'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { CKP } from '@hsmlab/pkcs11'
 import { type KeyKind, kindOf } from './object-kind.ts'
 

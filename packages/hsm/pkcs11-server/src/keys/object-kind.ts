@@ -1,6 +1,6 @@
+import { fromBase64 } from '@hsmlab/base'
 import { isEd25519Params } from '@hsmlab/crypto'
 import type { KeyClass, ObjectAttributes, KeyType } from '@hsmlab/domain/hsm'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 
 /** The columns of CloudHSM's attribute tables ("PKCS #11 library attributes tables"). */
 export type KeyKind =

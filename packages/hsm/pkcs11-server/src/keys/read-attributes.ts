@@ -1,7 +1,7 @@
+import { fromBase64 } from '@hsmlab/base'
 import { certificateCheckValue, curveOfEcParams, ecPointOf, ecSpki } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { type ObjectAttributes, sensitiveRefusal } from '@hsmlab/domain/hsm'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import {
   CKA,
   CKA_HSMLAB_KEY_REFERENCE,

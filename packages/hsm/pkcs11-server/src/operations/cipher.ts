@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/base'
 import type { ClientResult } from '@hsmlab/client'
 import { lengthRange } from '@hsmlab/crypto'
-import { equalBytes } from '@hsmlab/event-sourcing'
 import type { Mechanism } from '@hsmlab/pkcs11'
 import { type CallResult, type Reply, whenDone } from '../call-result.ts'
 import { EMPTY, fit, type Output, type Room } from '../output.ts'

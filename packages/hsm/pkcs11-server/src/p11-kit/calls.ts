@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { attributeReadings, attributeRooms, attributes } from './attribute-codec.ts'
 import {
   byte,

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { refuse } from '@hsmlab/pkcs11'
 import type { CallResult } from '../call-result.ts'
 import { EMPTY } from '../output.ts'

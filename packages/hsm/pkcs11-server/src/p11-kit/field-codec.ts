@@ -1,4 +1,4 @@
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { type ListedSlot, SDK_5_SLOT_BASE, type Version } from '../infos.ts'
 import { EMPTY, type Output, type Room } from '../output.ts'
 import type { WireReader } from './wire-reader.ts'

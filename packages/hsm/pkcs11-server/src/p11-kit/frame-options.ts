@@ -1,4 +1,4 @@
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 
 /** What our module reports about the searches that it answers locally. */
 export type SearchOption = Readonly<{

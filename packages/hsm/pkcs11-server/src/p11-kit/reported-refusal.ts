@@ -1,4 +1,4 @@
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 import { rejection } from '@hsmlab/pkcs11'
 import { EMPTY } from '../output.ts'
 import { CALLS } from './calls.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import { type CkrName, reasonOf, type Rejection } from '@hsmlab/pkcs11'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { CallResult } from '../call-result.ts'
 import { formOf } from './attribute-forms.ts'
 import { ERROR_CALL, ERROR_TEXT, type ResponseOf } from './calls.ts'

@@ -21,8 +21,8 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import type { CallNotes, CallWatchers } from '@hsmlab/client'
-import { invariant } from '@hsmlab/event-sourcing'
 import { rejection } from '@hsmlab/pkcs11'
 import type { ByteConnection, ByteReceiver, ByteServer, CallWatch, Logger } from '@hsmlab/ports'
 import { keyOfCall } from '../call-key.ts'

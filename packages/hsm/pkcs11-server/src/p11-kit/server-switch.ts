@@ -1,4 +1,4 @@
-import { joinBytes, utf8Bytes } from '@hsmlab/event-sourcing'
+import { joinBytes, utf8Bytes } from '@hsmlab/base'
 import { rejection } from '@hsmlab/pkcs11'
 import type { ByteConnection, ByteReceiver, ByteServer } from '@hsmlab/ports'
 import { CALLS } from './calls.ts'

@@ -1,4 +1,4 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import type { HashEngine } from '../settings.ts'
 
 const NUMBER_BYTES = 6

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { readFrameOptions } from '../../src/p11-kit/frame-options.ts'
 
 test('a program name is kept short and printable, and unknown options are ignored', (t) => {

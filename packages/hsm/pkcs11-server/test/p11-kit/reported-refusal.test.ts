@@ -1,5 +1,5 @@
 import test from 'ava'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { CKR } from '@hsmlab/pkcs11'
 import { DIALECTS } from '../../src/p11-kit/dialect.ts'
 import { readReport } from '../../src/p11-kit/reported-refusal.ts'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import type { Application } from '@hsmlab/client'
 import { materialOf, publicForm, wrappedForm } from '@hsmlab/crypto'
 import {
@@ -14,7 +15,6 @@ import {
   wrapRefusal,
 } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
-import { invariant } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type SoftKey, softKey } from './soft-key.ts'

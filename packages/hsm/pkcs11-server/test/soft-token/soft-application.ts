@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant, utf8Text } from '@hsmlab/base'
 import type { Application, ClusterKey } from '@hsmlab/client'
 import { materialOf } from '@hsmlab/crypto'
 import {
@@ -12,7 +13,6 @@ import {
   pairMaterial,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import { invariant, utf8Text } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, KeyFilter, KeyView } from '@hsmlab/protocol'
 import { exchangeCalls } from './key-exchange.ts'

@@ -1,5 +1,5 @@
 import { fc } from '@fast-check/ava'
-import { utf8Text } from '@hsmlab/event-sourcing'
+import { utf8Text } from '@hsmlab/base'
 import { CKA, CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import {
   type Attribute,

@@ -1,7 +1,7 @@
 /** The limits that an HSM reaches by age, whatever it holds at the moment. Refusals and `status` share these rules and hints. */
 
+import { groupedCountText } from '@hsmlab/base'
 import { LANE_SIZE } from '@hsmlab/domain'
-import { groupedCountText } from '@hsmlab/event-sourcing'
 import { BACKUP_SIZE_MAX, type HsmDescription } from './commands.ts'
 
 /** The size of a tombstone in a backup. */

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
 import { AuditHead } from '@hsmlab/domain/hsm'
 
 /** `signature`: Ed25519 of the HSM's `identityKey` over `auditHeadStatement(head)`. */

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/base'
 import {
   bucketOf,
   equalBuckets,
@@ -9,7 +10,6 @@ import {
   leafOf,
 } from '@hsmlab/domain/hsm'
 import type { ClusterId, HsmId, KeyHandle } from '@hsmlab/domain'
-import { equalBytes } from '@hsmlab/event-sourcing'
 import {
   decodeDigest,
   decodeFetched,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import { type Bucket, BUCKET_COUNT, type KeyDigest, type KeyEntry, KeyEntryCodec, LEAF_SIZE } from '@hsmlab/domain/hsm'
 import { type KeyHandle, KeyHandleCodec } from '@hsmlab/domain'
-import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { byteReader, byteWriter } from '../session/bytes.ts'
 
 /** The maximum number of handles in one `fetch`. */

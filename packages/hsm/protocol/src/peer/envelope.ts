@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes, type Tagged, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
 import type { Hmac } from '@hsmlab/domain/hsm'
-import { equalBytes, type Tagged, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { byteReader, byteWriter } from '../session/bytes.ts'
 
 /** The largest message between peers: below NATS' default `max_payload` of 1 MiB. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson, parseJsonBytes, utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { canonicalJson, parseJsonBytes, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { byteReader, byteWriter } from './bytes.ts'
 import { readParameter, writeParameter } from './mechanism-parameter.ts'
 import type { Role } from './views.ts'

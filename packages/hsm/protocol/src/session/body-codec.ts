@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
+import { canonicalJson, decodeQuickly, type Json, parseJsonBytes, utf8Bytes, utf8Into } from '@hsmlab/base'
 import { roomFor } from '@hsmlab/crypto'
-import { canonicalJson, decodeQuickly, type Json, parseJsonBytes, utf8Bytes, utf8Into } from '@hsmlab/event-sourcing'
 
 /** Turns a value into the body of a request or reply, and back. `decode` gives `undefined` for a malformed body. */
 export type BodyCodec<A> = Readonly<{

@@ -1,5 +1,5 @@
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import { roomFor } from '@hsmlab/crypto'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { isReasonCode, type Rejection } from '@hsmlab/pkcs11'
 
 /**

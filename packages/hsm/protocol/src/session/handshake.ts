@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec, struct, utf8Bytes } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct, utf8Bytes } from '@hsmlab/base'
 import { ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 
 /** Canonical JSON of a `Membership`, and the controller's Ed25519 signature over its UTF-8 bytes. */

@@ -1,4 +1,5 @@
 import * as t from 'io-ts'
+import { Base64Codec, struct } from '@hsmlab/base'
 import {
   AttributeChanges,
   CertificateChanges,
@@ -11,7 +12,6 @@ import {
   Tombstone,
 } from '@hsmlab/domain/hsm'
 import { CommandIdCodec, KeyHandleCodec, StampCodec, UsernameCodec } from '@hsmlab/domain'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { EMPTY_REPLY, EMPTY_REQUEST, json, jsonAsItIs } from './body-codec.ts'
 import { KeyView } from './views.ts'
 

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import { Base64Codec } from '@hsmlab/base'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
-import { Base64Codec } from '@hsmlab/event-sourcing'
 
 /** One HSM in the membership document. The controller assigns `lane`, the high bits of the handles that the HSM allocates. */
 export const Member = t.intersection([

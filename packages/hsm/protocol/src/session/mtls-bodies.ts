@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { CommandIdCodec } from '@hsmlab/domain'
 import { MtlsLevel, MtlsPolicy } from '@hsmlab/domain/hsm'
-import { struct } from '@hsmlab/event-sourcing'
 import { EMPTY_REPLY, EMPTY_REQUEST, json } from './body-codec.ts'
 
 export const MTLS_POLICY = { request: EMPTY_REQUEST, reply: json(MtlsPolicy) }

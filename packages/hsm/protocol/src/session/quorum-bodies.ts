@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
+import { Base64Codec, struct } from '@hsmlab/base'
 import { AdminService, QuorumPolicy, QuorumService } from '@hsmlab/domain/hsm'
 import { CommandIdCodec, UsernameCodec } from '@hsmlab/domain'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { EMPTY_REPLY, EMPTY_REQUEST, json } from './body-codec.ts'
 
 /** Sent with a password: a signature over the session's challenge, and changes of the user's signing key. */

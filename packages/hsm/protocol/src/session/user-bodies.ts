@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import { Base64Codec, struct } from '@hsmlab/base'
 import { CommandIdCodec, UsernameCodec } from '@hsmlab/domain'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import {
   decodeLoginReply,
   decodePasswordRequest,

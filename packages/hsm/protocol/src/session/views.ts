@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { HsmIdCodec, KeyHandleCodec, UsernameCodec } from '@hsmlab/domain'
 import { type HsmRole, isLocked, KeyQuorum, ObjectAttributes, type UserRecord } from '@hsmlab/domain/hsm'
-import { struct } from '@hsmlab/event-sourcing'
 
 export const Role = t.keyof({ admin: null, 'crypto-user': null })
 export type Role = t.TypeOf<typeof Role>

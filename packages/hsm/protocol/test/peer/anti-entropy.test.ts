@@ -1,8 +1,8 @@
 import test from 'ava'
+import { toBase64 } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import { keyTable, type KeyRecord, rootDigest, signed, tombstoneOf, writeStamp } from '@hsmlab/domain/hsm'
 import { plainRecord, sampleLineage } from '@hsmlab/domain/arbitrary'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { PEER_MESSAGE_SIZE_MAX } from '../../src/index.ts'
 import { handleAt, pull, putAll, records, unsignedRecords } from './peers.ts'
 

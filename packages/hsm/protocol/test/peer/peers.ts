@@ -1,9 +1,9 @@
 import { createHmac, hkdfSync } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { ClusterId, HsmId, KeyHandle } from '@hsmlab/domain'
 import { type KeyEntry, type KeyTable, mergeEntry, type MutableKeyTable, peerHmac } from '@hsmlab/domain/hsm'
 import { plainRecord, sampleLineage } from '@hsmlab/domain/arbitrary'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { answer, onReply, type PeerLink, startRound } from '../../src/index.ts'
 import type { PeerEndpoint } from '../../src/peer/answer.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
+import { utf8Bytes, utf8Text } from '@hsmlab/base'
 import type { CommandId, KeyHandle, Username } from '@hsmlab/domain'
-import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import {
   BEAT_ROW_OPERATION,
   bodiesOf,

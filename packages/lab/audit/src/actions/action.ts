@@ -1,5 +1,5 @@
+import { programName, type Resets } from '@hsmlab/operator-api'
 import type { ProgramIdentity } from '@hsmlab/ports'
-import { programName, type Resets } from '@hsmlab/protocol/local'
 import type { Reference } from '../keys/reference.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 

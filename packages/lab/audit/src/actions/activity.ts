@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Span, spanOf } from '../replay/when.ts'

@@ -1,7 +1,7 @@
 import { operationLoggedAs, type TrailRecord } from '@hsmlab/aws-cloudtrail'
+import { OWN_USER_AGENT } from '@hsmlab/operator-api'
 import { partitionOf } from '@hsmlab/policy'
 import type { AuditClass } from '@hsmlab/protocol'
-import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
 import { auditClassOf } from '@hsmlab/region/audit-classes'
 import type { TrailEventAt } from '../keys/scan-trail.ts'
 import type { Action } from './action.ts'

@@ -8,7 +8,7 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlFact, decodeControlFact } from '@hsmlab/domain/cluster'
-import { SOURCE_LABELS } from '@hsmlab/protocol/local'
+import { SOURCE_LABELS } from '@hsmlab/operator-api'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { referenceTo } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'

@@ -1,3 +1,4 @@
+import type { Base64 } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { latestStamp, sharedWith } from '@hsmlab/domain/hsm'
 import {
@@ -11,7 +12,6 @@ import {
   labelOf,
   labelText,
 } from '../keys/hsm-key.ts'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Material } from '../keys/material.ts'
 import type { Reference } from '../keys/reference.ts'

@@ -1,9 +1,9 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { Base64Codec, fromBase64, utf8Text } from '@hsmlab/base'
 import { commonNameOf } from '@hsmlab/crypto'
 import { handleText } from '@hsmlab/domain'
 import type { CertificateRecord, HsmEvent, TrustAnchor } from '@hsmlab/domain/hsm'
-import { Base64Codec, fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import { pemBlocks } from '@hsmlab/user-files'
 import { labelText } from '../keys/hsm-key.ts'
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Base64 } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { type HsmFact, type HsmState, quorumPolicyOf } from '@hsmlab/domain/hsm'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import { agreed, keyItem, mergedKeys, settingFields, userItems } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'
 import { labelText } from '../keys/hsm-key.ts'

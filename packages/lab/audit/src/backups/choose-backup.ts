@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { awsCommand, visible } from '@hsmlab/base'
 import type { ClusterId } from '@hsmlab/domain'
 import { allClusters, type Cluster, type ControlPlane, isClone, lineageOf, RECOVERY_DAYS } from '@hsmlab/domain/cluster'
-import type { Problem } from '@hsmlab/protocol/local'
-import { awsCommand, visible } from '@hsmlab/user-files'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Catalogue, ListedBackup } from './list-backups.ts'
 
 const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })

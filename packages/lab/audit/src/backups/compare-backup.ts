@@ -13,7 +13,7 @@ import {
   servingHsmIds,
 } from '@hsmlab/domain/cluster'
 import { copyHsmState, type HsmState, mtlsPolicyOf } from '@hsmlab/domain/hsm'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { clusterContents } from '../diff/cluster-contents.ts'
 import { membersOf } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
+import { DAY_MICROS, utf8Text } from '@hsmlab/base'
 import { controllerFold } from '@hsmlab/controller'
 import {
   allClusters,
@@ -12,8 +13,7 @@ import {
   RECOVERY_DAYS,
 } from '@hsmlab/domain/cluster'
 import { type HsmState, readHsmSnapshot } from '@hsmlab/domain/hsm'
-import { DAY_MICROS, utf8Text } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { type BackupEnd, endOf } from '../keys/backups.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'

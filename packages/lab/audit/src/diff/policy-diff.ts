@@ -1,4 +1,4 @@
-import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { isObject, parseJson } from '@hsmlab/base'
 
 type Members = Readonly<Record<string, unknown>>
 

@@ -1,7 +1,7 @@
 import { keyStateOf, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import type { S3 } from '@hsmlab/aws-s3'
+import { isoTime } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { isoTime } from '@hsmlab/event-sourcing'
 import { type Item, tagFields } from './item.ts'
 
 type S3State = ReturnType<typeof S3.empty>

@@ -11,7 +11,7 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
-import { type LogName, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { type LogName, OPERATOR_LOG } from '@hsmlab/operator-api'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'

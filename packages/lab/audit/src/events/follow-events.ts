@@ -8,7 +8,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, type ControlClient, type InstanceAddress, NOT_RUNNING } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, LogOffer } from '@hsmlab/protocol/local'
+import type { AsyncResult, LogOffer } from '@hsmlab/operator-api'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { askResetRecord } from '../open/instance-resets.ts'

@@ -8,7 +8,7 @@
 
 import { crc32 } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
-import type { LogName, Problem } from '@hsmlab/protocol/local'
+import type { LogName, Problem } from '@hsmlab/operator-api'
 import type { LogSource, Pace } from '../logs/log-source.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { setsName } from './key-names.ts'

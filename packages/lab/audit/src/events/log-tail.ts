@@ -7,10 +7,10 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { type Base64, parseJsonBytes } from '@hsmlab/base'
 import { handleText, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { type AuditCursor, auditOf, decodeHsmFact, entriesIn, type HsmEvent } from '@hsmlab/domain/hsm'
-import { type Base64, parseJsonBytes } from '@hsmlab/event-sourcing'
-import type { LogEnd } from '@hsmlab/protocol/local'
+import type { LogEnd } from '@hsmlab/operator-api'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
 import { hsmFollower } from '../keys/hsm-key-sightings.ts'
 import type { LogSource } from '../logs/log-source.ts'

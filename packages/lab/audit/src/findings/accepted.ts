@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { matches } from '@hsmlab/policy'
 import { type FileProblem, oddCharacterIn, readText } from '@hsmlab/user-files'
 import type { Acceptance } from './finding.ts'

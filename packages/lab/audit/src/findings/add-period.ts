@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem, ResetRecord } from '@hsmlab/protocol/local'
+import type { Problem, ResetRecord } from '@hsmlab/operator-api'
 import { discardedFinding, mergeDiscarded } from './discarded-findings.ts'
 import { addUses } from './discarded-uses.ts'
 import type { Evaluation } from './findings.ts'

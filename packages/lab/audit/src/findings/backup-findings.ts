@@ -1,5 +1,5 @@
+import { countText } from '@hsmlab/base'
 import { backupArn } from '@hsmlab/domain/cluster'
-import { countText } from '@hsmlab/event-sourcing'
 import { accountText, EVERY_ACCOUNT } from '../format.ts'
 import type { SharedBackupFacts } from './facts.ts'
 import { type Finding, finding } from './finding.ts'

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { clientConfigurationPath, readNamedFileIfAny } from '@hsmlab/adapter-node/local'
 import { readClientConfiguration } from '@hsmlab/client'
+import type { ClientSettings } from '@hsmlab/operator-api'
 import { CLIENT_TOOLS, type ClientTool } from '@hsmlab/ports'
-import type { ClientSettings } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
 import { withOriginalPaths } from '../logs/original-paths.ts'
 

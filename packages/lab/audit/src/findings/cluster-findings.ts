@@ -1,5 +1,5 @@
+import { countText } from '@hsmlab/base'
 import { hasAccount } from '@hsmlab/domain/hsm'
-import { countText } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
 import { anyAdmin, approvedFix, cloudhsmFix, type Login, loginOf, NEW_PASSWORD, regionCommand } from './fixes.ts'

@@ -1,4 +1,4 @@
-import type { DiscardedFinding } from '@hsmlab/protocol/local'
+import type { DiscardedFinding } from '@hsmlab/operator-api'
 import type { Finding, Subject } from './finding.ts'
 import { RULE_NAMES, RULES } from './rules.ts'
 

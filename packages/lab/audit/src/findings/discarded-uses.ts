@@ -1,4 +1,4 @@
-import type { ResetRecord } from '@hsmlab/protocol/local'
+import type { ResetRecord } from '@hsmlab/operator-api'
 import type { Facts, HsmKeyFacts, KmsKeyFacts, UseRef } from './facts.ts'
 
 /** The record of resets must fit into one line of the control socket. */

@@ -1,5 +1,5 @@
-import { countText } from '@hsmlab/event-sourcing'
-import type { DiscardedFinding } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { DiscardedFinding } from '@hsmlab/operator-api'
 import { gapNotes } from '../gap-notes.ts'
 import { withAccepted } from './accepted.ts'
 import { alarmFindings } from './alarm-findings.ts'

@@ -1,4 +1,4 @@
-import type { Resets } from '@hsmlab/protocol/local'
+import type { Resets } from '@hsmlab/operator-api'
 import type { LogGap } from '../actions/action.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type RuleName, RULES, type Severity } from './rules.ts'

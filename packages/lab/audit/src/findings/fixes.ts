@@ -1,4 +1,4 @@
-import { awsCommand, shellWord } from '@hsmlab/user-files'
+import { awsCommand, shellWord } from '@hsmlab/base'
 import type { ClusterFacts } from './facts.ts'
 import type { Remediation } from './finding.ts'
 

@@ -1,6 +1,6 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
-import { programName } from '@hsmlab/protocol/local'
 import { isExposed, isReadable } from '@hsmlab/domain/hsm'
+import { programName } from '@hsmlab/operator-api'
 import type { LogGap } from '../actions/action.ts'
 import { isPublic } from '../keys/find-key.ts'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'

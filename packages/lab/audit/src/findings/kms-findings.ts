@@ -1,5 +1,5 @@
 import { type KeyStore, lacksMaterial } from '@hsmlab/aws-kms'
-import { countText, isObject, parseJson } from '@hsmlab/event-sourcing'
+import { countText, isObject, parseJson } from '@hsmlab/base'
 import { settingFailureOf } from '../keys/settings.ts'
 import type { DeletedKeyFacts, Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
 import { type Finding, finding, type Remediation } from './finding.ts'

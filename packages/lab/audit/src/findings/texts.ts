@@ -1,5 +1,5 @@
+import { andList, isoTime } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { andList, isoTime } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, HsmKeyFacts, KmsKeyFacts, RecordRef } from './facts.ts'
 import type { Evidence, Subject } from './finding.ts'
 

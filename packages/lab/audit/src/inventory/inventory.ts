@@ -1,5 +1,5 @@
+import { DAY_MICROS } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, Facts, HsmKeyFacts, KmsKeyFacts, UseRef } from '../findings/facts.ts'
 import { originText } from '../findings/key-exposure.ts'
 import { hsmKeyName, kmsKeyName } from '../findings/texts.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { factsIn, type FactsOptions } from '../findings/facts-in.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { type Inventory, inventoryOf } from './inventory.ts'

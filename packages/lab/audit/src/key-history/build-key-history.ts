@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { countText } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { byTime } from '../actions/action.ts'
 import { isCloneRoutine } from '../actions/clone-routine.ts'
 import { countSessionKeys } from '../actions/count-session-keys.ts'

@@ -7,12 +7,12 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { countText } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { type Cluster, hasContent, hsmsOf, lineageOf, restorableFrom } from '@hsmlab/domain/cluster'
 import { type KeyRecord, sharedWith } from '@hsmlab/domain/hsm'
-import { countText } from '@hsmlab/event-sourcing'
+import type { BackupCheck, Problem } from '@hsmlab/operator-api'
 import { readDocument, ResourcePolicyCodec } from '@hsmlab/policy'
-import type { BackupCheck, Problem } from '@hsmlab/protocol/local'
 import { callerOf } from '../actions/caller.ts'
 import { accessTo, type Backups, backupsIn, endOf } from '../keys/backups.ts'
 import { isPublic, type WholeKey } from '../keys/find-key.ts'

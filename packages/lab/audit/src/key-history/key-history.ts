@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { HistoryScope } from '../actions/clone-routine.ts'
 import { hsmKeyActions } from '../actions/hsm-key-actions.ts'
 import { keyApprovals } from '../actions/key-approvals.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import type { HsmKey } from '../keys/hsm-key.ts'
 import type { Material } from '../keys/material.ts'
 import type { HistoryHsmKey } from './history.ts'

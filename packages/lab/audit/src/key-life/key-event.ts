@@ -1,3 +1,4 @@
+import type { Tagged } from '@hsmlab/base'
 import type { KeyHandle } from '@hsmlab/domain'
 import {
   type HsmFact,
@@ -7,7 +8,6 @@ import {
   latestStamp,
   readSuperseded,
 } from '@hsmlab/domain/hsm'
-import type { Tagged } from '@hsmlab/event-sourcing'
 import { hexOf, labelText } from '../keys/hsm-key.ts'
 
 /** The attributes and shares that one change set, and its stamp. */

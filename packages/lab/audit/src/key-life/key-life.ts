@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec, type KeyHandle } from '@hsmlab/domain'
 import { decodeHsmFact } from '@hsmlab/domain/hsm'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { hsmFollower } from '../keys/hsm-key-sightings.ts'
 import type { Reference } from '../keys/reference.ts'
 import { isOfHsms } from '../logs/log-names.ts'

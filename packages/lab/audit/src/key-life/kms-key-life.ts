@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { KMS, kmsKeyNamed, kmsStepOf } from '@hsmlab/aws-kms'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { type Reference, referenceTo } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
 

@@ -1,7 +1,7 @@
 import { factsOf, type KeySpec } from '@hsmlab/aws-kms'
+import { fromBase64 } from '@hsmlab/base'
 import { type CurveName, curveOfEcParams, CURVES, ML_DSA_PARAMETER_SETS } from '@hsmlab/crypto'
 import type { FixedAttributes } from '@hsmlab/domain/hsm'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 
 export type Algorithm = Readonly<{
   family: 'AES' | '3DES' | 'HMAC' | 'RSA' | 'EC' | 'Ed25519' | 'ML-DSA' | 'ML-KEM'

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { DAY_MICROS } from '@hsmlab/base'
 import { controllerFold } from '@hsmlab/controller'
 import {
   allClusters,
@@ -17,9 +18,8 @@ import {
   PROGRESS_TAGS,
   RECOVERY_DAYS,
 } from '@hsmlab/domain/cluster'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { parseArn } from '@hsmlab/policy'
-import type { AsyncResult } from '@hsmlab/protocol/local'
 import { EVERY_ACCOUNT } from '../format.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { foldLog } from '../replay/fold.ts'

@@ -1,9 +1,9 @@
 /** Explains searches that found no key. An HSM does not tell a client about hidden or deleted keys, so the cause comes from the logs. */
 
+import type { Base64 } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { keyName, type KeyRecord, visibility } from '@hsmlab/domain/hsm'
-import type { Base64 } from '@hsmlab/event-sourcing'
-import type { EmptySearch } from '@hsmlab/protocol/local'
+import type { EmptySearch } from '@hsmlab/operator-api'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { isCurrent } from '../replay/departures.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Dependant } from '@hsmlab/aws-kit'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Dependants } from './dependants.ts'
 
 const LISTED_MAX = 10

@@ -1,5 +1,5 @@
+import { type Base64, fromBase64, type Tagged, utf8Text } from '@hsmlab/base'
 import type { KeyOrigin, KeyRecord, MutableAttributes } from '@hsmlab/domain/hsm'
-import { type Base64, fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Reference } from './reference.ts'
 

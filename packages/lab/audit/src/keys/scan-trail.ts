@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
 import { callTimesOf, EVENTS_LOG, linesOfBatch, timeOfBatch, type TrailRecord } from '@hsmlab/aws-cloudtrail'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Logs } from '../logs/log-source.ts'
 import { type Reference, referenceTo } from './reference.ts'
 

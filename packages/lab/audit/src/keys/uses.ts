@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson, type Json, utf8Bytes } from '@hsmlab/base'
 import {
   type Count,
   KEY_USES_LOG,
@@ -7,9 +8,8 @@ import {
   type RequestCount,
   useFacts,
 } from '@hsmlab/client-proxy/key-uses'
-import { canonicalJson, type Json, utf8Bytes } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
-import type { AsyncResult, LogName, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, LogName, Problem } from '@hsmlab/operator-api'
 import { isUsesLog } from '../logs/log-identity.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'

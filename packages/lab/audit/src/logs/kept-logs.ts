@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64 } from '@hsmlab/base'
 import { emptyLog, type HasSha256, payloadOf, recordVerifier } from '@hsmlab/event-store'
-import type { ControlMethods, LocalClient, LogName, LogOffer } from '@hsmlab/protocol/local'
+import type { ControlMethods, LocalClient, LogName, LogOffer } from '@hsmlab/operator-api'
 import { foldsToState } from './folds-to-state.ts'
 import type { Logs, LogSource } from './log-source.ts'
 

@@ -1,5 +1,5 @@
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName } from '@hsmlab/operator-api'
 
 /** The name of the audit sink's log in results. */
 export const SINK_LOG = 'audit'

@@ -1,6 +1,6 @@
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { isUsesLog } from './log-identity.ts'
 

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises'
 import { upCommand } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { unlessBackup } from './original-paths.ts'
 
 const CHECK_PATH =

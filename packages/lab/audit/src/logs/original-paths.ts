@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 
 /** `path`: the source of a copy. `files`: the folder of its files, such as `data` in an archive. `isBackup`: hsmlab cannot start on it. */
 type Original = Readonly<{ path: string; files: string; isBackup: boolean }>

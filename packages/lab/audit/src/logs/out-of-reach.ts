@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny } from '@hsmlab/adapter-node/local'
 import { AvailabilityZoneCodec } from '@hsmlab/domain'
-import type { LogName, Problem } from '@hsmlab/protocol/local'
+import type { LogName, Problem } from '@hsmlab/operator-api'
 import { serviceOf } from './log-names.ts'
 import type { LogSource } from './log-source.ts'
 

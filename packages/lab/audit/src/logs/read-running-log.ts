@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { emptyLog, type HasSha256, macOf, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
 import {
   type AsyncResult,
@@ -9,7 +9,7 @@ import {
   type LogName,
   type LogOffer,
   type Problem,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { isAway, isDamage } from '../problem.ts'
 import { identityOf } from './log-identity.ts'
 import type { LogSource } from './log-source.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlEvent, decodeControlFact } from '@hsmlab/domain/cluster'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Logs } from './log-source.ts'
 
 /** The controller's facts about the log of one HSM. */

@@ -13,7 +13,7 @@ import {
   NOT_RUNNING,
   type InstanceAddress,
 } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { namingOriginals } from './original-paths.ts'
 
 /** A folder that was copied while its instance ran still names the socket of the original, whose logs have moved on. */

@@ -10,7 +10,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import type { Bookmark, Logs, LogSource } from './log-source.ts'
 
 /** Scans with the same `id` must compute the same state from the same records. */

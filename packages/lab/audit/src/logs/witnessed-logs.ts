@@ -9,10 +9,10 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { countText, toBase64 } from '@hsmlab/base'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
-import { countText, toBase64 } from '@hsmlab/event-sourcing'
 import { hashRecord, type HasSha256 } from '@hsmlab/event-store'
-import type { Problem, SinkPosition } from '@hsmlab/protocol/local'
+import type { Problem, SinkPosition } from '@hsmlab/operator-api'
 import { SINK_LOG } from './log-identity.ts'
 import type { Logs, LogSource, VisitPayload } from './log-source.ts'
 import { recordedHsms } from './recorded-hsms.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { foldOf } from '@hsmlab/aws-kit'
 import { allClusters, type Cluster, hsmsOf, isClone } from '@hsmlab/domain/cluster'
-import type { AsyncResult, Loss } from '@hsmlab/protocol/local'
+import type { AsyncResult, Loss } from '@hsmlab/operator-api'
 import { serviceNamed } from '@hsmlab/region/services'
 import { foldController } from '../backups/list-backups.ts'
 import { endOf } from '../keys/backups.ts'

@@ -14,7 +14,7 @@
 import { backupSource } from '@hsmlab/controller'
 import { type Cluster, hasContent, hsmsOf, successorOf } from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
-import { type Fault, harmedHsms, type Loss } from '@hsmlab/protocol/local'
+import { type Fault, harmedHsms, type Loss } from '@hsmlab/operator-api'
 import { contentItems } from '../backups/backup-contents.ts'
 import { hasContents } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Loss, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Loss, Problem } from '@hsmlab/operator-api'
 import { HASHES } from '../hashes.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { runningLogs } from '../logs/running-logs.ts'

@@ -2,6 +2,7 @@
  * An HSM that has missed a deletion or a tightened protection still has the older state. If the HSMs that know the change go away, that
  * state is the cluster's again. The rules for "looser" are those of a restore.
  */
+import { visible } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import {
   hasAccount,
@@ -11,8 +12,7 @@ import {
   sharedWith,
   type UserRecord,
 } from '@hsmlab/domain/hsm'
-import type { Loss } from '@hsmlab/protocol/local'
-import { visible } from '@hsmlab/user-files'
+import type { Loss } from '@hsmlab/operator-api'
 import { type LooserAccount, looserCluster, looserKey, type LooserSetting, looserUser } from '../backups/protections.ts'
 import { accountsOf, mergedKeys } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type InstanceAddress, readResetRecord } from '@hsmlab/adapter-node/local'
-import { type AsyncResult, type ResetRecord } from '@hsmlab/protocol/local'
+import type { AsyncResult, ResetRecord } from '@hsmlab/operator-api'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { instanceClock } from '../replay/instance-clock.ts'
 import type { HasResets } from './resets.ts'

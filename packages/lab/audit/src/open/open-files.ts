@@ -8,7 +8,7 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, isRemote, lostLogsProblem } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { HASHES } from '../hashes.ts'
 import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs, OpenFiles } from '../logs/log-source.ts'

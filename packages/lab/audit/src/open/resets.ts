@@ -1,5 +1,5 @@
-import { countText } from '@hsmlab/event-sourcing'
-import type { Problem, Resets } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { Problem, Resets } from '@hsmlab/operator-api'
 import { timeText } from '../format.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'

@@ -4,7 +4,7 @@ import { type InstanceAddress, instancePaths, isRemote } from '@hsmlab/adapter-n
 import { controllerFold, damagedBackups, vaultProblem } from '@hsmlab/controller'
 import { storedBackups } from '@hsmlab/domain/cluster'
 import { mayPass } from '@hsmlab/event-store'
-import type { AsyncResult, BackupCheck } from '@hsmlab/protocol/local'
+import type { AsyncResult, BackupCheck } from '@hsmlab/operator-api'
 import { HASHES } from '../hashes.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { Control } from '../logs/read-running-log.ts'

@@ -6,7 +6,7 @@ import {
   readHostLosses,
   readResetRecord,
 } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem, SinkPosition } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem, SinkPosition } from '@hsmlab/operator-api'
 import { HASHES } from '../hashes.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
 import { serviceOf } from '../logs/log-names.ts'

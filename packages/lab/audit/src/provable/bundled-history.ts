@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Resets } from '@hsmlab/protocol/local'
+import { Resets } from '@hsmlab/operator-api'
 import { byTime } from '../actions/action.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import { isUsesLog } from '../logs/log-identity.ts'

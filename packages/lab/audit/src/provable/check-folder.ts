@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { tryFile } from '@hsmlab/adapter-node/local'
-import { countText, toBase64 } from '@hsmlab/event-sourcing'
+import { countText, toBase64 } from '@hsmlab/base'
 import {
   bundlePaths,
   entriesOf,

@@ -1,5 +1,5 @@
+import type { Json } from '@hsmlab/base'
 import type { AuditRecord } from '@hsmlab/domain/hsm'
-import type { Json } from '@hsmlab/event-sourcing'
 import type { KeyHistory } from '../key-history/history.ts'
 
 /** The result of checking one file or folder. */

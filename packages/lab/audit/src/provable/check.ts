@@ -3,9 +3,9 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
+import { countText, type Json, parseJsonBytes, toBase64 } from '@hsmlab/base'
 import { AuditRecord } from '@hsmlab/domain/hsm'
-import { countText, type Json, parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import {
   type Checkpoint,
   isConsistent,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { countText, canonicalJson, type Json, parseJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { canonicalJson, countText, type Json, parseJson, toBase64, utf8Bytes } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import {
   isIncluded,
   isSignedBy,

@@ -2,7 +2,7 @@ import { createPrivateKey, createPublicKey, hkdfSync, randomBytes, sign, verify 
 import { link, readFile, rm } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny, readServiceKeys, tryFile, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { type AsyncResult, AuditSinkKeys, ControllerKeys } from '@hsmlab/protocol/local'
+import { type AsyncResult, AuditSinkKeys, ControllerKeys } from '@hsmlab/operator-api'
 import type { Sign, VerifyEd25519 } from '@hsmlab/transparency-log'
 
 /** The Ed25519 key of a data folder. It signs the checkpoints of all logs, and key histories. */

@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { KMS } from '@hsmlab/aws-kms'
+import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { type AuditFinding, type ChainedAuditRecord, decodeHsmFact } from '@hsmlab/domain/hsm'
-import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
@@ -16,7 +17,6 @@ import { readUsesOf, type VisitUse } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { departuresIn } from '../replay/departures.ts'
-import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** The records that can be proved, as the entries of a transparency log: the reference `NAME/N` is entry N. */
 export type ProvableLog = Readonly<{

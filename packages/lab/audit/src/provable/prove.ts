@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile, readResetRecord } from '@hsmlab/adapter-node/local'
+import { countText, toBase64 } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { countText, toBase64 } from '@hsmlab/event-sourcing'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import {
   type Checkpoint,
   consistencyProofText,

@@ -3,10 +3,10 @@ import { mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny, readResetRecord, tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { toBase64 } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
 import type { AuditFinding } from '@hsmlab/domain/hsm'
-import { toBase64 } from '@hsmlab/event-sourcing'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import {
   checkpointText,
   entryBundler,

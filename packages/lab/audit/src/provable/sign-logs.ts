@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { OTHER_PROVABLE_LOGS } from '../keys/reference.ts'
 import { namingOriginals } from '../logs/original-paths.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'

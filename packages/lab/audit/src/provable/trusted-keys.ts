@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { type NoteKey, readVerifierKey } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 

@@ -1,5 +1,5 @@
+import { OPERATOR_LOG, type UnobservedPeriod } from '@hsmlab/operator-api'
 import { type JournalState, keyOf } from '@hsmlab/operator/journal'
-import { OPERATOR_LOG, type UnobservedPeriod } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
 import type { Logs } from '../logs/log-source.ts'
 

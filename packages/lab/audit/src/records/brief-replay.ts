@@ -1,4 +1,4 @@
-import { countText, groupedCountText } from '@hsmlab/event-sourcing'
+import { countText, groupedCountText } from '@hsmlab/base'
 import type { ReplayReport, ReplayVerdict } from '../replay/verify.ts'
 import { isShown, verdictText } from '../replay/verify-text.ts'
 import { countRows, listedTexts } from './evidence-text.ts'

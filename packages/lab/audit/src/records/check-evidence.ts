@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, isRemote } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
+import type { AsyncResult, HistoryMethods, ResultOf } from '@hsmlab/operator-api'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { isAway, isDamage } from '../problem.ts'

@@ -8,7 +8,7 @@ import {
   firstAuditCursor,
   type HsmFact,
 } from '@hsmlab/domain/hsm'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { HASHES } from '../hashes.ts'
 import type { AuditResults } from './kept-audit.ts'
 

@@ -1,6 +1,6 @@
+import { countText } from '@hsmlab/base'
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
-import { countText } from '@hsmlab/event-sourcing'
-import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/operator-api'
 import { gapNotes } from '../gap-notes.ts'
 import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
 import { unlessBackup } from '../logs/original-paths.ts'

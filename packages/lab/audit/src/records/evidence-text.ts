@@ -1,4 +1,4 @@
-import { countText, groupedCountText } from '@hsmlab/event-sourcing'
+import { countText, groupedCountText } from '@hsmlab/base'
 import type { LogGap } from '../actions/action.ts'
 import { timeText } from '../format.ts'
 import { gapLines } from '../gap-notes.ts'

@@ -1,4 +1,4 @@
-import type { HostLoss } from '@hsmlab/protocol/local'
+import type { HostLoss } from '@hsmlab/operator-api'
 import type { Logs } from '../logs/log-source.ts'
 import { departuresIn } from '../replay/departures.ts'
 

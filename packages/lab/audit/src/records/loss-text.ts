@@ -1,16 +1,13 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import {
-  auditDamageText,
-  type AuditGap,
-  auditGapText,
-  type AuditRepair,
   type CallLoss,
   type HostLoss,
+  type InstanceStatus,
   type LogProblem,
   type LogRepair,
   missingRecordsText,
-  type InstanceStatus,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { auditDamageText, type AuditGap, auditGapText, type AuditRepair } from '@hsmlab/protocol'
 import type { RegionClock } from '../replay/when.ts'
 
 /** Describes a loss of CloudTrail events, with its cause and the time when it was detected. */

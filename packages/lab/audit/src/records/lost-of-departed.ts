@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { auditOf, decodeHsmFact, firstAuditCursor } from '@hsmlab/domain/hsm'
-import type { AuditGap } from '@hsmlab/protocol/local'
+import type { AuditGap } from '@hsmlab/protocol'
 import type { Logs } from '../logs/log-source.ts'
 import { departuresIn } from '../replay/departures.ts'
 import type { AuditResults } from './kept-audit.ts'

@@ -6,13 +6,8 @@ import { AUDIT_LOG_IDENTITY, decodeAuditSinkEvent, findAuditDamage } from '@hsml
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { describeOpenFailure, inspectLog, mayPass, payloadOf } from '@hsmlab/event-store'
-import {
-  type AsyncResult,
-  auditDamageText,
-  type AuditRepair,
-  type Problem,
-  type SignedAuditHead,
-} from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
+import { auditDamageText, type AuditRepair, type SignedAuditHead } from '@hsmlab/protocol'
 import { noHistory } from '../logs/no-history.ts'
 import { unlessBackup } from '../logs/original-paths.ts'
 import type { Progress } from '../logs/progress.ts'

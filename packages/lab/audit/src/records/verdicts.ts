@@ -1,4 +1,5 @@
 import { ed25519 } from '@noble/curves/ed25519.js'
+import { fromBase64, utf8Bytes } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import {
   type AuditFinding,
@@ -7,8 +8,7 @@ import {
   type ChainedAuditRecord,
   verifyAuditChain,
 } from '@hsmlab/domain/hsm'
-import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import type { SignedAuditHead } from '@hsmlab/protocol/local'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 import type { KeptAudit } from './stored-audit.ts'
 
 /** The result for the audit log of one HSM. Its signature covers the first `signedUpTo` records. */

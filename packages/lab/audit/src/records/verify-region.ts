@@ -7,10 +7,10 @@ import {
   shortLogText,
   type TrailState,
 } from '@hsmlab/aws-cloudtrail'
+import { isoTime } from '@hsmlab/base'
 import { type KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { type CallLoss, type LogRepair, OPERATOR_LOG, type Problem } from '@hsmlab/operator-api'
 import { operatorEventText } from '@hsmlab/operator/journal'
-import { type CallLoss, type LogRepair, OPERATOR_LOG, type Problem } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
 import type { LogGap } from '../actions/action.ts'
 import { trailGaps } from '../actions/trail-gaps.ts'

@@ -1,14 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote, type InstanceAddress } from '@hsmlab/adapter-node/local'
-import type {
-  AsyncResult,
-  AuditGap,
-  AuditRepair,
-  BackupCheck,
-  HostLoss,
-  LogRepair,
-  Problem,
-} from '@hsmlab/protocol/local'
+import type { AsyncResult, BackupCheck, HostLoss, LogRepair, Problem } from '@hsmlab/operator-api'
+import type { AuditGap, AuditRepair } from '@hsmlab/protocol'
 import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs, OpenFiles } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'

@@ -1,4 +1,4 @@
-import { countText, isoTime } from '@hsmlab/event-sourcing'
+import { countText, isoTime } from '@hsmlab/base'
 import type { BrokenLog, Departure } from './departures.ts'
 
 /** UTC, to the microsecond. */

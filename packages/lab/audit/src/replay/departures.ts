@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'

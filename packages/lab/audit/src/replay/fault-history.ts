@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type AsyncResult, type FaultHistory, historyAt, OPERATOR_LOG } from '@hsmlab/operator-api'
 import { journalFold, type JournalState } from '@hsmlab/operator/journal'
-import { type AsyncResult, type FaultHistory, historyAt, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
 import { foldLog } from './fold.ts'
 import { momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'

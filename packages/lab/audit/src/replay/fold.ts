@@ -11,7 +11,7 @@ import {
   type HsmState,
 } from '@hsmlab/domain/hsm'
 import { type FoldEnd, startReplay, type StateFold } from '@hsmlab/event-store'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'

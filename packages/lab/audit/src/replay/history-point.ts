@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { countText } from '@hsmlab/event-sourcing'
-import type { AsyncResult, LogName } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { AsyncResult, LogName } from '@hsmlab/operator-api'
 import { serviceNamed } from '@hsmlab/region/services'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'

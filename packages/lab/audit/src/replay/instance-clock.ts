@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { HASHES } from '../hashes.ts'
 import { runningControllerLog } from '../logs/read-running-log.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'

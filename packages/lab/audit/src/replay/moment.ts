@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Logs } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 

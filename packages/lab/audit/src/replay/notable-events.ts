@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, type Tagged, utf8Text } from '@hsmlab/base'
 import { ZEROIZED } from '@hsmlab/controller'
 import { type ControlFact, decodeControlFact } from '@hsmlab/domain/cluster'
 import { decodeHsmFact, type HsmFact, type KeyRecord } from '@hsmlab/domain/hsm'
-import { fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
 
 /** An event that is worth showing to somebody who monitors a cluster. Key replication and key repairs are omitted. */

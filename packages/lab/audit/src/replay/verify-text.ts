@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { brokenText, readFromFolderText } from './broken-text.ts'
 import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isoTime } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import { isoTime } from '@hsmlab/base'
+import type { Problem } from '@hsmlab/operator-api'
 import { momentAtMachineTime, momentAtRegionTime, type TimeMove } from './moment.ts'
 
 /** The Region's clock of a data folder. `isSkipped` tells whether `hsmlab clock forward` jumped over a time. */

@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import type { Action } from '../actions/action.ts'
 import type { Activity } from '../actions/activity.ts'
 import { type KeyNames, type NamedAction, namedAction } from '../actions/hsm-activity.ts'

@@ -1,6 +1,6 @@
+import { isoTime } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { auditActionText } from '@hsmlab/domain/hsm'
-import { isoTime } from '@hsmlab/event-sourcing'
 import { type Action, referencesOf } from '../actions/action.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { referenceTo } from '../keys/reference.ts'

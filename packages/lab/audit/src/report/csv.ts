@@ -1,4 +1,4 @@
-import { visible } from '@hsmlab/user-files'
+import { visible } from '@hsmlab/base'
 
 /** Spreadsheets treat a cell that starts with one of these characters as a formula (OWASP, "CSV Injection"). */
 const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u

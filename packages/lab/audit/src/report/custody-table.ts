@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { personText } from '../actions/person.ts'
 import { accountText, EVERY_ACCOUNT, timeText as utcText } from '../format.ts'
 import type {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { OPERATOR_LOG, type RecordedFault, type RecordedOutage, SOURCE_LABELS } from '@hsmlab/operator-api'
 import { effectsText, faultEndText, type JournalState, keyOf, secondsText } from '@hsmlab/operator/journal'
-import { OPERATOR_LOG, type RecordedFault, type RecordedOutage, SOURCE_LABELS } from '@hsmlab/protocol/local'
 import { timeText } from '../format.ts'
 import { NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import type { Table } from './action-tables.ts'

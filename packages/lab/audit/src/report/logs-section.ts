@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import { gapLines } from '../gap-notes.ts'
 import { SINK_LOG } from '../logs/log-identity.ts'

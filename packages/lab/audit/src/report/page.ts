@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { html, type Markup } from '@hsmlab/html-report'
 import { timeText } from '../format.ts'
 import { actionTable, clusterColumns, countedText, emptyText, timeNotes } from './action-tables.ts'

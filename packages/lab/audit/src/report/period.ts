@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import type { JournalState } from '@hsmlab/operator/journal'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
 import { type Activity, activityIn } from '../actions/activity.ts'
 import { countSessionKeys } from '../actions/count-session-keys.ts'

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { readCiphertext } from '@hsmlab/aws-kms'
 import type { CurrentObject } from '@hsmlab/aws-s3'
-import { fromBase64 } from '@hsmlab/event-sourcing'
-import { hasFingerprint } from '@hsmlab/protocol/local'
+import { fromBase64 } from '@hsmlab/base'
+import { hasFingerprint } from '@hsmlab/operator-api'
 import type { Control } from '../logs/read-running-log.ts'
 
 /** Larger objects and files are not read. */

@@ -1,4 +1,4 @@
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName } from '@hsmlab/operator-api'
 import type { NotableEvent, NotableChange } from '../replay/notable-events.ts'
 
 /** An event on the timeline. HSMs that recorded the same event share one entry. `atMicros` is in microseconds of Unix time. */

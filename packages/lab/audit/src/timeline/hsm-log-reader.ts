@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { fromBase64, joinBytes, mutex, utf8Text } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import { decodeHsmFact, type HsmFact, readHsmSnapshot } from '@hsmlab/domain/hsm'
-import { fromBase64, joinBytes, mutex, utf8Text } from '@hsmlab/event-sourcing'
 import { emptyLog, type HasSha256, payloadOf, recordVerifier } from '@hsmlab/event-store'
-import type { ControlMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { ControlMethods, LocalClient } from '@hsmlab/operator-api'
 import { type FoldedHsm, type HsmTimeline, hsmTimeline, type PlacedFact } from './hsm-timeline.ts'
 import type { ShareRecord } from './shared-records.ts'
 

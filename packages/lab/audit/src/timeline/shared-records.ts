@@ -1,5 +1,5 @@
+import type { Base64 } from '@hsmlab/base'
 import type { HsmEvent, KeyRecord } from '@hsmlab/domain/hsm'
-import type { Base64 } from '@hsmlab/event-sourcing'
 
 const NOTHING = '' as Base64
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { DAY_MICROS } from '@hsmlab/base'
 import { HSM_RETURN } from '@hsmlab/domain/hsm'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { HsmBase } from '../../src/backups/backup-contents.ts'
 import { obstacleOf } from '../../src/backups/choose-backup.ts'
 import { compareIn } from '../../src/backups/compare-backup.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
+import { type Base64, isObject, utf8Bytes } from '@hsmlab/base'
 import { SILENT } from '@hsmlab/controller'
-import { type Base64, isObject, utf8Bytes } from '@hsmlab/event-sourcing'
 import { KEY_USE_LINES } from '../../src/events/lines/call-lines.ts'
 import { CONTROLLER_LINES } from '../../src/events/lines/controller-lines.ts'
 import { type AnyEvent, type LineTable, lineTable } from '../../src/events/lines/line.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { readAccepted } from '../../src/findings/accepted.ts'
 import { evaluateFacts } from '../../src/findings/evaluate-facts.ts'
 import { factsWith, keyFacts } from '../support/facts.ts'

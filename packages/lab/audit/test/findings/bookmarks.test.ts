@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { emptyLog, encodeRecord, macUnder } from '@hsmlab/event-store'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { SEED } from '@hsmlab/ports/seed'

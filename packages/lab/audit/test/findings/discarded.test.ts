@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { DiscardedFinding } from '@hsmlab/protocol/local'
+import type { DiscardedFinding } from '@hsmlab/operator-api'
 import { withAccepted } from '../../src/findings/accepted.ts'
 import { discardedFinding, findingsOfDiscarded, mergeDiscarded } from '../../src/findings/discarded-findings.ts'
 import { type Finding, finding } from '../../src/findings/finding.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { unnamedCluster } from '@hsmlab/client'
-import type { ResetRecord } from '@hsmlab/protocol/local'
+import type { ResetRecord } from '@hsmlab/operator-api'
 import { addInstance, addPeriod } from '../../src/findings/add-period.ts'
 import { evaluateFacts } from '../../src/findings/evaluate-facts.ts'
 import { factsIn } from '../../src/findings/facts-in.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { EmptySearch } from '@hsmlab/protocol/local'
+import type { EmptySearch } from '@hsmlab/operator-api'
 import { explainSearches } from '../../src/keys/explain-searches.ts'
 import { CLUSTER, handleIn, SECOND } from '../support/memory-logs.ts'
 import {

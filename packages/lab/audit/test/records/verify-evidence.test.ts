@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { SILENT } from '@hsmlab/controller'
-import type { HostLoss, Problem } from '@hsmlab/protocol/local'
+import type { HostLoss, Problem } from '@hsmlab/operator-api'
 import { SINK_LOG } from '../../src/logs/log-identity.ts'
 import type { Logs, LogSource } from '../../src/logs/log-source.ts'
 import { absentLog, serviceAway } from '../../src/logs/out-of-reach.ts'

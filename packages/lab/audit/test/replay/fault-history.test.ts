@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { disruptionsAt, NO_FAULT_RECORD } from '../../src/replay/fault-history.ts'
 import { listing } from '../support/listing.ts'
 import { logs, memoryLog } from '../support/memory-logs.ts'

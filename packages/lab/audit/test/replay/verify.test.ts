@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { foldLog, kindOf } from '../../src/replay/fold.ts'
 import { verifyLogs } from '../../src/replay/verify.ts'
 import { FIRST, generated, handleIn, hsmLog, logs, provisioned } from '../support/memory-logs.ts'

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import type { ExecutionContext } from 'ava'
 import { levelFolders, levelStorage } from '@hsmlab/adapter-leveldb'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import {
   type AuditHead,
   auditHeadStatement,
@@ -14,9 +15,9 @@ import {
   emptyAuditHead,
   firstAuditCursor,
 } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { emptyLog, encodeRecord, macUnder, writeLog } from '@hsmlab/event-store'
-import type { ResetRecord, SignedAuditHead } from '@hsmlab/protocol/local'
+import type { ResetRecord } from '@hsmlab/operator-api'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 import { HASHES } from '../../src/hashes.ts'
 import { serviceMacKey } from '../../src/logs/service-mac-key.ts'
 import { CLUSTER, FIRST } from './memory-logs.ts'

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId, HsmId, KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { type ControlEvent, encodeControlFact } from '@hsmlab/domain/cluster'
 import { encodeHsmFact, type HsmEvent, type KeySource } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import type { LogName, Problem } from '@hsmlab/protocol/local'
+import type { LogName, Problem } from '@hsmlab/operator-api'
 import type { LiveState, Logs, LogSource } from '../../src/logs/log-source.ts'
 
 export const FIRST = 'hsm-aaaaaaaaaaa' as HsmId

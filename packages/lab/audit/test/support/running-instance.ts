@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { listenOnUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
-import { CONTROL_METHODS, type ControlMethods, type LocalHandlers, serveLocal } from '@hsmlab/protocol/local'
+import { CONTROL_METHODS, type ControlMethods, type LocalHandlers, serveLocal } from '@hsmlab/operator-api'
 import { right } from './results.ts'
 
 export type Handlers = Partial<LocalHandlers<ControlMethods>>

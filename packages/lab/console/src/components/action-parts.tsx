@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { type Action, type AllActions, resetNotes } from '@hsmlab/audit/replay'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { prove } from '../commands.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'
 import { Command } from './command.tsx'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { OutageCause } from '@hsmlab/protocol/local'
+import type { OutageCause } from '@hsmlab/operator-api'
 
 /** The causes of an outage, each with its fix. */
 export const Causes = ({ causes }: Readonly<{ causes: ReadonlyArray<OutageCause> }>): JSX.Element => (

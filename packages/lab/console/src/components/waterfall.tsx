@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { CallPlace, CallStep } from '@hsmlab/protocol/local'
+import type { CallPlace, CallStep } from '@hsmlab/operator-api'
 
 const PLACES: ReadonlyArray<Readonly<{ place: CallPlace; title: string }>> = [
   { place: 'program', title: 'Program' },

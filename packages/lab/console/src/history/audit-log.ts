@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { handleText, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditActionText, type AuditOpcode, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import type { SignedAuditHead } from '@hsmlab/protocol/local'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 import type { Call } from '../operator/http-calls.ts'
 import { type AuditStream, auditStream, type StringTable, stringTable } from './audit-stream.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'

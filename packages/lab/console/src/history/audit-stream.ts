@@ -1,7 +1,7 @@
 import type { HsmId } from '@hsmlab/domain'
 import type { AuditRecord, ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { verifyAuditBatch } from '@hsmlab/audit/replay'
-import type { SignedAuditHead } from '@hsmlab/protocol/local'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 
 /** The fields that the list shows, stored by column. A record takes about 30 bytes, because there may be a million. */
 type Columns = Readonly<Record<'times' | 'words' | 'keys' | 'responses', number[]>>

@@ -1,7 +1,7 @@
 import type { HsmId } from '@hsmlab/domain'
 import type { HsmFact } from '@hsmlab/domain/hsm'
 import { type Action, hsmAction } from '@hsmlab/learn'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName } from '@hsmlab/operator-api'
 
 /** Exercises need only recent actions. Up to twice this number is retained for each HSM. */
 const ACTIONS_KEPT = 2000

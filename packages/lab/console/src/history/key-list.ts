@@ -1,6 +1,6 @@
+import { fromBase64, utf8Text } from '@hsmlab/base'
 import { handleText, LANE_SIZE } from '@hsmlab/domain'
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
-import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import { hsmAlgorithm, type KeptMoment, mergedKeys } from '@hsmlab/audit/replay'
 import { CLASSES } from '../key-classes.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'

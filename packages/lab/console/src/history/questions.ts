@@ -1,6 +1,6 @@
 import type { AllActions, KeyHistory, KeyStep, LineEvent, TimeMove } from '@hsmlab/audit/replay'
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { AsyncResult, HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
+import type { AsyncResult, HistoryMethods, ParamsOf } from '@hsmlab/operator-api'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { EncryptedResource } from './encrypted.ts'
 import type { HistoryView } from './history-view.ts'

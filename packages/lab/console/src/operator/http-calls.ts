@@ -7,7 +7,7 @@ import {
   type LocalError,
   type ParamsOf,
   type ResultOf,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 /** `until` cancels a streaming call. */
 export type Call = <Name extends keyof ControlMethods>(

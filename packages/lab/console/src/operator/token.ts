@@ -1,4 +1,4 @@
-import { LOGIN_PATH } from '@hsmlab/protocol/local'
+import { LOGIN_PATH } from '@hsmlab/operator-api'
 
 const KEPT = 'hsmlab-token'
 

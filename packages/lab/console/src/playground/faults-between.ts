@@ -1,6 +1,6 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { type FaultyHsmNode, type FaultyService, faultyHsmNode, faultyService } from '@hsmlab/faults'
-import type { FaultState } from '@hsmlab/protocol/local'
+import type { FaultState } from '@hsmlab/operator-api'
 import type { Between } from '@hsmlab/simulation/cluster'
 
 /** The certificate that an HSM presents to simulate a cluster of another customer. */

@@ -1,13 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import {
-  type Fault,
-  faultKind,
-  faultArguments,
-  isFaultName,
-  readFault,
-  valueFromArgument,
-} from '@hsmlab/protocol/local'
-import { readDuration } from '@hsmlab/user-files'
+import { readDuration } from '@hsmlab/base'
+import { type Fault, faultArguments, faultKind, isFaultName, readFault, valueFromArgument } from '@hsmlab/operator-api'
 
 /** An action on the simulated cluster. `atMillis`: a whole number, in simulated time since the cluster was ready. */
 export type Action = Readonly<{ atMillis: number }> &

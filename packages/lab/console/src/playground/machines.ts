@@ -3,8 +3,6 @@ import { auditHandlers, localAuditReader } from '@hsmlab/audit-sink'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { recordKey } from '@hsmlab/event-store'
 import { hsmHandlers, runningHsmLogs } from '@hsmlab/hsm-node'
-import { type Clock, sleep } from '@hsmlab/ports'
-import { compareBytes } from '@hsmlab/ports/memory'
 import {
   type AuditHandle,
   faultHandlers,
@@ -13,7 +11,9 @@ import {
   LOG_EVENT_RECORDS_MAX,
   logHandlers,
   type LogOwner,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, sleep } from '@hsmlab/ports'
+import { compareBytes } from '@hsmlab/ports/memory'
 import type { Cluster, Machine } from '@hsmlab/simulation/cluster'
 import { UP } from '../commands.ts'
 

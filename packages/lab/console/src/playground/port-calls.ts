@@ -1,13 +1,13 @@
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import {
   CONTROL_METHODS,
   type ControlMethods,
+  localClient,
   type LocalConnection,
   type LocalHandlers,
   type LocalPeer,
-  localClient,
   serveLocal,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { Call } from '../operator/http-calls.ts'
 
 /** The operator's line protocol between two browser threads. Each call has its own channel, like an HTTP request. */

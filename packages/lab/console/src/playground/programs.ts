@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Application } from '@hsmlab/client'
 import { ecParams } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { type Clock, sleep } from '@hsmlab/ports'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/protocol/local'
+import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/operator-api'
 import { UP } from '../commands.ts'
 import { type Action, ACTIONS_MAX, type Link, whichOf, writeAction } from './link.ts'
 import { renewKeysForever, signForever } from './programs.ts'

@@ -1,12 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { holdFigures, memoryHistory, readCharts } from '@hsmlab/aws-cloudwatch'
+import { invariant } from '@hsmlab/base'
 import { type Application, openCallTracker, trafficOfClients } from '@hsmlab/client'
 import { proxyMetrics } from '@hsmlab/client-proxy'
 import { controllerLog, controllerMetrics, localController } from '@hsmlab/controller'
-import { invariant } from '@hsmlab/event-sourcing'
 import { hsmNodeMetrics } from '@hsmlab/hsm-node'
 import { type Chaos, controlHandlers, sampleFigures, startChaos } from '@hsmlab/operator'
-import { type Clock, type MetricSource, strictnessOf } from '@hsmlab/ports'
 import {
   type ControllerHandle,
   type ControlMethods,
@@ -22,7 +21,8 @@ import {
   refusalHandlers,
   REGION_METHODS,
   type RegionHandle,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
+import { type Clock, type MetricSource, strictnessOf } from '@hsmlab/ports'
 import {
   type Between,
   type Cluster,

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { AlarmView } from '@hsmlab/protocol/local'
+import { groupedCountText } from '@hsmlab/base'
+import type { AlarmView } from '@hsmlab/operator-api'
 import { listAlarms } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Chart } from '../components/chart.tsx'

@@ -9,8 +9,8 @@ import {
   type NamedAction,
   throughName,
 } from '@hsmlab/audit/replay'
-import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { LocalError } from '@hsmlab/protocol/local'
+import { groupedCountText } from '@hsmlab/base'
+import type { LocalError } from '@hsmlab/operator-api'
 import { auditReport } from '../commands.ts'
 import { ACTION_KINDS, countedText, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'

@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { listBackups, restoreBackup } from '../commands.ts'
 import { history, historyView } from '../history/past.ts'
 import { Command } from '../components/command.tsx'

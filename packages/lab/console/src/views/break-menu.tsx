@@ -10,7 +10,7 @@ import {
   type Loss,
   lossHeading,
   lossLines,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { BREAKS, type Target } from '../breaks.ts'
 import { injectFault } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { handleText } from '@hsmlab/domain'
-import type { RecordedCall } from '@hsmlab/protocol/local'
+import type { RecordedCall } from '@hsmlab/operator-api'
 import { CALLS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { labelOf } from '../history/key-labels.ts'

@@ -7,7 +7,7 @@ import {
   type FindingsReport,
   type Remediation,
 } from '@hsmlab/audit/replay'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { listFindings, fixCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Command } from '../components/command.tsx'

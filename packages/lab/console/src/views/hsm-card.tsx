@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { countText, groupedCountText } from '@hsmlab/event-sourcing'
+import { countText, groupedCountText } from '@hsmlab/base'
 import type { Call } from '../operator/http-calls.ts'
 import { Curve } from '../components/curve.tsx'
 import { Why } from '../components/why.tsx'

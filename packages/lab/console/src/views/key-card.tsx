@@ -6,7 +6,7 @@ import {
   type HistoryKmsKey,
   quorumText,
 } from '@hsmlab/audit/replay'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { Why } from '../components/why.tsx'
 import { dateAndClock } from '../time-text.ts'

@@ -10,7 +10,7 @@ import {
   personText,
   throughName,
 } from '@hsmlab/audit/replay'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { ACTION_KINDS, countedText, durationText, Proofs, whatText } from '../components/action-parts.tsx'

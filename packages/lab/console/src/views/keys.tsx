@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { groupedCountText } from '@hsmlab/event-sourcing'
 import { REPLAY } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { KeyKind, KeyPage, KeyRow } from '../history/key-list.ts'

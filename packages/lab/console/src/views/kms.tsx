@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { groupedCountText } from '@hsmlab/base'
 import { listGrants, listKeyStores, listKmsKeys } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { EncryptedResource } from '../history/encrypted.ts'

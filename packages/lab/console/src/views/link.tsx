@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Capability } from '@hsmlab/protocol/local'
+import type { Capability } from '@hsmlab/operator-api'
 import { outage } from '../live.ts'
 import { isLive } from '../time.ts'
 import { newestOf } from '../rates.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
-import type { ChartMethods, ResultOf, AlarmView } from '@hsmlab/protocol/local'
+import type { AlarmView, ChartMethods, ResultOf } from '@hsmlab/operator-api'
 import { periodsBetween } from '../chart-periods.ts'
 import { METRICS } from '../commands.ts'
 import { clusterOfHsm } from '../history/past.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { AwsProgram, NamedProgram } from '@hsmlab/protocol/local'
+import { groupedCountText } from '@hsmlab/base'
+import type { AwsProgram, NamedProgram } from '@hsmlab/operator-api'
 import { status } from '../live.ts'
 import { nameOfAwsProgram } from '../rates.ts'
 import { hrefOf } from '../route.ts'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { affectedText, effectsOf, historyAt } from '@hsmlab/protocol/local'
+import { affectedText, effectsOf, historyAt } from '@hsmlab/operator-api'
 import { Causes } from '../components/causes.tsx'
 import { outage, outages, unobserved } from '../live.ts'
 import { moment } from '../time.ts'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { connection, isProxyUnchecked } from '../live.ts'
 import { Curve } from '../components/curve.tsx'
 import { nameOfPrograms } from '../rates.ts'

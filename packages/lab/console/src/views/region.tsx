@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { STATE_LABELS } from '@hsmlab/protocol/local'
+import { STATE_LABELS } from '@hsmlab/operator-api'
 import { toneOf } from '../diagnosis-texts.ts'
 import { makeCluster, STATUS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
 import { type Cell, SERVICES } from '@hsmlab/learn'
-import type { LocalError } from '@hsmlab/protocol/local'
+import type { LocalError } from '@hsmlab/operator-api'
 import { RESPONSIBILITIES } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'

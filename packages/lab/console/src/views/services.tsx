@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type Diagnosis, diskText, STATE_LABELS } from '@hsmlab/protocol/local'
+import { type Diagnosis, diskText, STATE_LABELS } from '@hsmlab/operator-api'
 import { Why } from '../components/why.tsx'
 import { auditLagText, natsText, toneOf } from '../diagnosis-texts.ts'
 import { connection, status } from '../live.ts'

@@ -1,6 +1,7 @@
 import { generateKeyPairSync, sign } from 'node:crypto'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import {
   type AuditHead,
@@ -10,8 +11,7 @@ import {
   type ChainedAuditRecord,
   emptyAuditHead,
 } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import type { SignedAuditHead } from '@hsmlab/protocol/local'
+import type { SignedAuditHead } from '@hsmlab/protocol'
 import type { Call } from '../../src/operator/http-calls.ts'
 import { auditLog } from '../../src/history/audit-log.ts'
 

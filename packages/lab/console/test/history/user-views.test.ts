@@ -1,7 +1,7 @@
 import test from 'ava'
+import type { Base64 } from '@hsmlab/base'
 import type { ClusterId, HsmId, Username } from '@hsmlab/domain'
 import { blankHsm, type HsmState, INITIAL_QUORUM_POLICY } from '@hsmlab/domain/hsm'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import { clusterViews } from '../../src/history/user-views.ts'
 
 const clusterId = 'cluster-aaaaaaaaaaa' as ClusterId

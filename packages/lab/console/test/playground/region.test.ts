@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlMethods, Fault, LocalError, LocalHandlers } from '@hsmlab/protocol/local'
+import type { ControlMethods, Fault, LocalError, LocalHandlers } from '@hsmlab/operator-api'
 import {
   buildCluster,
   drive,

@@ -13,7 +13,7 @@
  */
 
 import type { Resource } from '@hsmlab/audit'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import { type Changes, changesOf, countsBy, hasContent, identityKey, nameKey, patternOf } from './changes.ts'
 import { type Clean, createdByName, difference, type Difference, SIZE_TOLERANCE } from './differences.ts'
 import { decryptedIn, isDownload, type Reads, readsInStretch, readsOf } from './reads.ts'

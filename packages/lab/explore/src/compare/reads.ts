@@ -1,5 +1,5 @@
 import { ciphertextsIn, type Resource } from '@hsmlab/audit'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import { hasEffect } from '../plan/failure-modes.ts'
 import { type Changes, changesOf, nameKey } from './changes.ts'
 

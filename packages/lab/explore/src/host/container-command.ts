@@ -1,5 +1,5 @@
 import { system } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { Command, Recipe } from '@hsmlab/scenario'
 import { commandsIn } from '../search/recipe.ts'
 

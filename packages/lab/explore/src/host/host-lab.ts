@@ -1,5 +1,5 @@
 import type { ContentCache, ResourceState } from '@hsmlab/audit'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import { type Host, lendInTurn, type PrivateOptions } from '@hsmlab/instance'
 import type { Command, Commands } from '@hsmlab/scenario'
 import {

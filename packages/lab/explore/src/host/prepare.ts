@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readNamedBytes, tryFile, withControl } from '@hsmlab/adapter-node/local'
 import { type Host, type PrivateOptions, saveState } from '@hsmlab/instance'
 import { READY_MADE } from '@hsmlab/instance/facts'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Recipe } from '@hsmlab/scenario'
 import {
   actions,

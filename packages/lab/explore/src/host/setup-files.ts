@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { tryFile } from '@hsmlab/adapter-node/local'
 import { CONTENT_BYTES_MAX, type UserFile } from '@hsmlab/audit'
 import { userFilesIn } from '@hsmlab/instance'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 
 /** The copies of the files that the setup wrote to `$HSMLAB_DATA`. `origin`: that folder. `withPath`: the text files that name it. */
 export type SetupFiles = Readonly<{ folder: string; origin: string; withPath: ReadonlyArray<string> }>

@@ -1,6 +1,6 @@
 import type { ResourceState } from '@hsmlab/audit'
-import { mutex } from '@hsmlab/event-sourcing'
-import type { Recording, SuiteEvent } from '@hsmlab/protocol/local'
+import { mutex } from '@hsmlab/base'
+import type { Recording, SuiteEvent } from '@hsmlab/operator-api'
 import { reachesHsm } from '@hsmlab/scenario/engine'
 import type { Stretch } from '../compare/changes.ts'
 import type { Injection } from '../plan/plan.ts'

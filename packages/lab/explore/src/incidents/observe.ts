@@ -1,5 +1,5 @@
 import type { ResourceState } from '@hsmlab/audit'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import {
   actionsOf,
   type IncidentObserver,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { rulesOffText } from '@hsmlab/ports'
-import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Recipe, Report, RunIo, ScenarioOptions } from '@hsmlab/scenario'
 import {
   type ClientRun,

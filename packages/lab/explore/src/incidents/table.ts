@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { isWaived, type Report } from '@hsmlab/scenario'
 import { firstSentence, type IncidentResult } from '@hsmlab/scenario/engine'
 

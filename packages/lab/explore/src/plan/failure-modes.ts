@@ -1,4 +1,4 @@
-import { CLI_CHANGES, isCliCall, type ProgramCall, STALE_ACTIONS, transientErrorsOf } from '@hsmlab/protocol/local'
+import { CLI_CHANGES, isCliCall, type ProgramCall, STALE_ACTIONS, transientErrorsOf } from '@hsmlab/operator-api'
 import { FAILURE_MODES, type FailureMode, type Phase } from '@hsmlab/scenario/engine'
 
 /** Identifies the target of a fault: the `nth` call with this name. Only the calls of a server have a `phase`, and only those of a suite a `test`. */

@@ -1,4 +1,4 @@
-import { namesAction } from '@hsmlab/protocol/local'
+import { namesAction } from '@hsmlab/operator-api'
 import { FAILURE_MODES, PHASES } from '@hsmlab/scenario/engine'
 import type { Call } from './failure-modes.ts'
 import { phaseOf, type PlannedFault } from './plan.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seriesOf } from '../plan/failure-modes.ts'
 import { callFaultsOf, type Plan, planText } from '../plan/plan.ts'
 import { type Omission, RUNS_MAX } from '../search/run-list.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import type { Baseline } from '../trial/baseline.ts'
 
 /** The start of an instance, and the comparison of its state. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { type JunitCase, junitDocument } from '@hsmlab/scenario/engine'
 import type { Report, ReportedFinding } from './report.ts'
 import { coverageText, findingLines, reportText } from './text.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import type { FailureMode } from '@hsmlab/scenario/engine'
 import { callText } from '../plan/plan.ts'

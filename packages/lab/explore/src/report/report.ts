@@ -1,5 +1,5 @@
 import { type Acceptance, withAccepted } from '@hsmlab/audit'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import { type FailureMode, plainLine } from '@hsmlab/scenario/engine'
 import type { Difference } from '../compare/differences.ts'
 import { type Call, callOf } from '../plan/failure-modes.ts'

@@ -1,7 +1,6 @@
-import { andList, countText } from '@hsmlab/event-sourcing'
+import { andList, countText, visible } from '@hsmlab/base'
 import { rulesOffText } from '@hsmlab/ports'
 import { commandText, plainLine } from '@hsmlab/scenario/engine'
-import { visible } from '@hsmlab/user-files'
 import { RANKS } from '../trial/symptom.ts'
 import type { Check } from '../trial/verdict.ts'
 import { missedText, omittedText } from './coverage.ts'

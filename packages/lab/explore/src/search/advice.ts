@@ -1,5 +1,5 @@
-import { countText } from '@hsmlab/event-sourcing'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import type { Fix } from '@hsmlab/scenario/engine'
 import type { ServerExit, Symptom } from '../trial/symptom.ts'
 import type { Cause } from './findings.ts'

@@ -3,8 +3,8 @@
  * faults on its calls, so that no other client can take a fault or hide a failure. Its name is the `test` of those calls.
  */
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { invariant } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Recipe } from '@hsmlab/scenario'
 import { reachesHsm, type Subject } from '@hsmlab/scenario/engine'
 import { type Outage, type Plan, testOf } from '../plan/plan.ts'

@@ -1,4 +1,4 @@
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import { isOutageError } from '@hsmlab/scenario/engine'
 import { apiOf } from '../plan/failure-modes.ts'
 import { type ClusterCause, isLasting } from './advice.ts'

@@ -6,7 +6,7 @@
  * faults that rarely do harm. The list has all faults up to `DEPTH_ALWAYS`, and deeper ones while it is shorter than `RUNS_MAX`.
  */
 
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { FAILURE_MODES, type FailureMode } from '@hsmlab/scenario/engine'
 import { type Call, callOf, failureModesOf, hasEffect, seriesOf } from '../plan/failure-modes.ts'
 import type { CallFault, Outage, Plan, PlannedFault } from '../plan/plan.ts'

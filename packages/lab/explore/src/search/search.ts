@@ -19,7 +19,7 @@
  * the program has waited `LONG_WAIT_MILLIS` for one, because a timeout is usually a setting of that service's client.
  */
 
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import { serviceOf } from '../plan/failure-modes.ts'
 import { type CallFault, callFaultsOf, hasMode, keyOf, type Plan } from '../plan/plan.ts'
 import { hasPairs, isSelected } from '../plan/selection.ts'

@@ -1,5 +1,5 @@
 import type { Acceptance } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { callFaultsOf, callText, conditionText } from '../plan/plan.ts'
 import { withoutLastOutput } from '../trial/notes.ts'
 import type { Trial } from '../trial/trial.ts'

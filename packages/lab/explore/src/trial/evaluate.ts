@@ -19,7 +19,7 @@
  * A server that exits late in an outage is excused if its second run serves.
  */
 
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import { OK } from '@hsmlab/scenario/engine'
 import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'

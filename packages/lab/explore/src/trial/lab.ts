@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ResourceState } from '@hsmlab/audit'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import type { CheckOutput, ExitEvidence, Result } from '@hsmlab/scenario/engine'
 import type { Stretch } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'

@@ -6,7 +6,7 @@
  * has outlived a failure: it took another request after the first one with a failed call, or its background task made the call again.
  */
 
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import { type ExitEvidence, isOutageError, OK, type Result } from '@hsmlab/scenario/engine'
 
 /** The requests that began after a call had failed: their results, and the number of failed calls before the first of them. */

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import type { Call } from '../plan/failure-modes.ts'
 import { callFaultsOf, type Plan } from '../plan/plan.ts'
 import type { Baseline } from './baseline.ts'

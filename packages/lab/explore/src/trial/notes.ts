@@ -1,7 +1,7 @@
 /** A note says what a run without a finding has shown, where only the program's author can tell whether that is a bug. */
 
-import { countText } from '@hsmlab/event-sourcing'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import type { ExitEvidence } from '@hsmlab/scenario/engine'
 import { countsBy } from '../compare/changes.ts'
 import { type CallFault, callFaultsOf, type Plan } from '../plan/plan.ts'

@@ -1,4 +1,4 @@
-import { SHORT_SESSION_MILLIS } from '@hsmlab/protocol/local'
+import { SHORT_SESSION_MILLIS } from '@hsmlab/operator-api'
 import type { Phase } from '@hsmlab/scenario/engine'
 import type { Call } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasMode, hasRace, injectionOf, isSameCall, phaseOf, type Plan } from '../plan/plan.ts'

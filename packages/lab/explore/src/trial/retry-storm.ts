@@ -1,4 +1,4 @@
-import { fitsWorkers, isRetryStorm, type RetryAttempt } from '@hsmlab/protocol/local'
+import { fitsWorkers, isRetryStorm, type RetryAttempt } from '@hsmlab/operator-api'
 import type { Call, RecordedCall } from '../plan/failure-modes.ts'
 
 /** Ten attempts of this many workers stay below the capacity of a recording. */

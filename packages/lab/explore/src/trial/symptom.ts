@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { type ExitEvidence, OK, type Result } from '@hsmlab/scenario/engine'
 import type { Difference } from '../compare/differences.ts'
 import type { Ending } from './attempt.ts'

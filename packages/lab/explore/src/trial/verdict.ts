@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ProgramCall } from '@hsmlab/operator-api'
 import { OK } from '@hsmlab/scenario/engine'
 import type { Outcome } from './evaluate.ts'
 import type { Symptom } from './symptom.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type FaultState, readFault, type ServicePlace } from '@hsmlab/operator-api'
 import { type Bus, type Subject, subject } from '@hsmlab/ports'
 import { memoryBus, seededRandom, virtualClock } from '@hsmlab/ports/memory'
-import { type FaultState, readFault, type ServicePlace } from '@hsmlab/protocol/local'
 import { faultyService } from '../../src/index.ts'
 
 /** Parses faults as users type them. Throws if one is malformed. */

@@ -1,4 +1,4 @@
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord } from '@hsmlab/base'
 import type { Exercise } from '../progress.ts'
 
 /** The logins of the ready-made cluster. */

@@ -1,4 +1,4 @@
-import type { Fault } from '@hsmlab/protocol/local'
+import type { Fault } from '@hsmlab/operator-api'
 
 /** Whether the faults power off all of these zones. */
 export const areKilled = (faults: ReadonlyArray<Fault>, ...zones: ReadonlyArray<string>): boolean =>

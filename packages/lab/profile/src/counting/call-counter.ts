@@ -1,5 +1,5 @@
+import { type CallCounts, isCliCall, isFailure, programName } from '@hsmlab/operator-api'
 import type { CallDetails, CallingProcess, Clock, Extension, Leniency, RequestQuota, WatchedCall } from '@hsmlab/ports'
-import { type CallCounts, isCliCall, isFailure, programName } from '@hsmlab/protocol/local'
 import { kindOf } from './call-kind.ts'
 import { addSetupStep, SETUP_CALLS, type SetupStep } from './missing-waits.ts'
 import { programUsages } from './program-usage.ts'

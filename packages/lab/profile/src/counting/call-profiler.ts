@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type EarlierRefusals, earlierRefusals, type ProfileApi } from '@hsmlab/operator-api'
 import { type Clock, type QuotaMeter, type StrictMode, type Strictness, strictnessOf } from '@hsmlab/ports'
-import { type EarlierRefusals, earlierRefusals, type ProfileApi } from '@hsmlab/protocol/local'
 import { type CallCounter, callCounter } from './call-counter.ts'
 
 /** Profiles the calls that one service receives. */

@@ -1,4 +1,4 @@
-import type { HeldPeaks } from '@hsmlab/protocol/local'
+import type { HeldPeaks } from '@hsmlab/operator-api'
 
 /** The meaning of a decrease: the program released one item, or several with one call, or it lost items that it had left. */
 type Decrease = 'released' | 'released-together' | 'dropped'

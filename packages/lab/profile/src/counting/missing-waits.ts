@@ -6,8 +6,8 @@
  * the end. Any DescribeClusters counts as a wait, because a profile has no arguments or results of calls.
  */
 
+import { type CallCounts, CLI_PREFIX } from '@hsmlab/operator-api'
 import type { Leniency } from '@hsmlab/ports'
-import { type CallCounts, CLI_PREFIX } from '@hsmlab/protocol/local'
 
 export type SetupStep = NonNullable<CallCounts['setupSteps']>[number]
 

@@ -1,5 +1,5 @@
+import { addedCounts, mostHeld, programName, type ProgramUsage } from '@hsmlab/operator-api'
 import type { CallingProcess, ProgramIdentity } from '@hsmlab/ports'
-import { addedCounts, mostHeld, programName, type ProgramUsage } from '@hsmlab/protocol/local'
 import type { CallKind } from './call-kind.ts'
 import { heldCount, type HeldCount, NOTHING_HELD } from './held-count.ts'
 

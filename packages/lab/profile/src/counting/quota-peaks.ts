@@ -1,5 +1,5 @@
+import type { QuotaPeak } from '@hsmlab/operator-api'
 import type { RequestQuota } from '@hsmlab/ports'
-import type { QuotaPeak } from '@hsmlab/protocol/local'
 
 const SECOND_MICROS = 1_000_000
 

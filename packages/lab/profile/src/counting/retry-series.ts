@@ -1,5 +1,5 @@
+import { isRetryStorm, type RetryAttempt, type RetrySeries } from '@hsmlab/operator-api'
 import type { ProgramIdentity } from '@hsmlab/ports'
-import { isRetryStorm, type RetryAttempt, type RetrySeries } from '@hsmlab/protocol/local'
 
 /** Beyond this number, the series whose last failure is oldest ends. */
 const SERIES_MAX = 1_000

@@ -1,4 +1,4 @@
-import { type CallCounts, emptyInterval, type Interval, widerIntervals } from '@hsmlab/protocol/local'
+import { type CallCounts, emptyInterval, type Interval, widerIntervals } from '@hsmlab/operator-api'
 import type { CallKind } from './call-kind.ts'
 
 const INTERVALS_MAX = 200

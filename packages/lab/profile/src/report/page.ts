@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/html-report'
 import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import type { Warning } from '../rules/warnings.ts'

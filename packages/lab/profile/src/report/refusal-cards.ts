@@ -1,5 +1,5 @@
 import { html, type Markup, NOTHING } from '@hsmlab/html-report'
-import { causeGaps, causeRows, causeTitle, probesLines, type RefusalCauses } from '@hsmlab/protocol/local'
+import { causeGaps, causeRows, causeTitle, probesLines, type RefusalCauses } from '@hsmlab/operator-api'
 
 /** The page's section on refused calls. It is absent if nothing was refused and every service answered. */
 export const refusalCards = (list: RefusalCauses): Markup => {

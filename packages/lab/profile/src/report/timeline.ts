@@ -10,7 +10,7 @@ import {
   seconds,
   stacks,
 } from '@hsmlab/html-report'
-import type { Interval } from '@hsmlab/protocol/local'
+import type { Interval } from '@hsmlab/operator-api'
 import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import { sumOf } from '../rules/usage.ts'
 

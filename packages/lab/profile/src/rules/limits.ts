@@ -1,5 +1,5 @@
-import { closest } from '@hsmlab/event-sourcing'
-import { namesAction, PKCS11_FUNCTIONS } from '@hsmlab/protocol/local'
+import { closest } from '@hsmlab/base'
+import { namesAction, PKCS11_FUNCTIONS } from '@hsmlab/operator-api'
 import { sumOf, type Usage } from './usage.ts'
 import { RULES, type Warning } from './warnings.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallCounts, Problem, RefusalCauses } from '@hsmlab/protocol/local'
+import type { CallCounts, Problem, RefusalCauses } from '@hsmlab/operator-api'
 import { type CheckedLimit, checkLimit, type Limit } from './limits.ts'
 import { type Usage, usageOf } from './usage.ts'
 import { type Warning, warningsOf } from './warnings.ts'

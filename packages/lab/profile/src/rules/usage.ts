@@ -7,7 +7,7 @@ import {
   type ProgramUsage,
   type QuotaPeak,
   widerIntervals,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 
 /** The timeline has at most this many intervals. */
 const INTERVALS_MAX = 120

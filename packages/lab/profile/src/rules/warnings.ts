@@ -1,13 +1,7 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
+import { type HeldPeaks, programName, type ProgramUsage, type QuotaPeak, type RetrySeries } from '@hsmlab/operator-api'
 import { EXTENSIONS, type Leniency } from '@hsmlab/ports'
-import {
-  type HeldPeaks,
-  programName,
-  type ProgramUsage,
-  type QuotaPeak,
-  type RetrySeries,
-} from '@hsmlab/protocol/local'
 import { EXTENSION_TEXTS } from './extension-texts.ts'
 import { LENIENCY_TEXTS } from './leniency-texts.ts'
 import type { Usage } from './usage.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as after } from 'node:timers/promises'
 import { seconds } from '@hsmlab/html-report'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { type Command, commandText } from '../file/own-programs.ts'
 import { masker } from '../file/secrets.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'

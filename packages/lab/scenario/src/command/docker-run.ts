@@ -11,8 +11,8 @@ import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
+import { shellWord } from '@hsmlab/base'
 import { overridingVariables } from '@hsmlab/instance'
-import { shellWord } from '@hsmlab/user-files'
 
 /** The containers that one command runs. */
 export type CommandContainers = Readonly<{

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { composeCommand } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
-import { composeCommand } from '@hsmlab/user-files'
 import { type Command, PORT } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { INTERRUPTED, OK, type Result } from '../load/samples.ts'

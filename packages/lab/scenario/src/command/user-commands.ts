@@ -1,4 +1,4 @@
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { type Command, TIMEOUT_MILLIS } from '../file/own-programs.ts'
 import { OK, type Result } from '../load/samples.ts'
 import type { Commands } from './commands.ts'

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { sep } from 'node:path'
-import type { AsyncResult } from '@hsmlab/protocol/local'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { byDocker, type Container, containersWith, labelFilters } from './containers.ts'
 import { type Docker, DockerFailure } from './docker.ts'
 

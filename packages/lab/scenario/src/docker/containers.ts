@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { ContainerNotBack, type Docker, DockerFailure } from './docker.ts'
 
 /** Containers and networks are found by label, because their names differ between versions of compose. */

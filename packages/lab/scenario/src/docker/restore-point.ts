@@ -1,6 +1,5 @@
 import * as t from 'io-ts'
-import { parseJson } from '@hsmlab/event-sourcing'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand, parseJson } from '@hsmlab/base'
 import type { Composition } from './composition.ts'
 import { containersWith, stopContainers } from './containers.ts'
 import { DockerFailure } from './docker.ts'

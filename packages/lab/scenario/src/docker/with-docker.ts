@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { DEFAULT_HOME_REGION, homeZonesOf } from '@hsmlab/domain/cluster'
-import { type AsyncResult, type Fault, serviceNames } from '@hsmlab/protocol/local'
+import { type AsyncResult, type Fault, serviceNames } from '@hsmlab/operator-api'
 import type { RunningInstance, ProgramContainer, CheckResult } from '../ports/instance.ts'
 import { type Composition, programContainer } from './composition.ts'
 import { byDocker, inspect, stopContainers } from './containers.ts'

@@ -1,5 +1,5 @@
-import { closest, countText } from '@hsmlab/event-sourcing'
-import type { AlarmView } from '@hsmlab/protocol/local'
+import { closest, countText } from '@hsmlab/base'
+import type { AlarmView } from '@hsmlab/operator-api'
 import { causeOf, healingStepOf, type Fires, firesOf, type Quiet } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
 import type { ParamsOf } from '../file/assertions.ts'
 import { attemptsOf, isNotStarted, OK, type Sample } from '../load/samples.ts'

@@ -1,6 +1,6 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
-import { type Component, componentsNeededBy, type FaultName, printedName } from '@hsmlab/protocol/local'
+import { type Component, componentsNeededBy, type FaultName, printedName } from '@hsmlab/operator-api'
 import { isOwnClient } from '../file/uses.ts'
 import { attemptsOf, inFlight, NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'

@@ -6,7 +6,7 @@
  * of failures has the cause of its first one.
  */
 
-import { type Fault, type FaultName, isServiceName, placesNamedBy } from '@hsmlab/protocol/local'
+import { type Fault, type FaultName, isServiceName, placesNamedBy } from '@hsmlab/operator-api'
 import type { LoadClient } from '../file/scenario.ts'
 import { inFlight, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
 import type { Observation, RunEvent } from '../ports/events.ts'

@@ -1,5 +1,5 @@
+import type { ProgramCall } from '@hsmlab/operator-api'
 import type { Leniency } from '@hsmlab/ports'
-import type { ProgramCall } from '@hsmlab/protocol/local'
 import type { Output } from '../command/output.ts'
 import type { Inventory } from '../file/resources.ts'
 import type { Scenario } from '../file/scenario.ts'

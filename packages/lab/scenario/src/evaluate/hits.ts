@@ -1,5 +1,5 @@
-import { countText } from '@hsmlab/event-sourcing'
-import { componentsNeededBy, OWN_USER_AGENT, type ProgramCall } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import { componentsNeededBy, OWN_USER_AGENT, type ProgramCall } from '@hsmlab/operator-api'
 import { assertsAlarms } from '../file/alarms.ts'
 import { hasBackgroundLoad, isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
 import { inFlight, INTERRUPTED, isNotStarted, OK, type Sample } from '../load/samples.ts'

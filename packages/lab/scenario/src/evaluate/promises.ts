@@ -1,6 +1,6 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
-import { isFaultWith } from '@hsmlab/protocol/local'
+import { isFaultWith } from '@hsmlab/operator-api'
 import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import type { CheckResult } from '../ports/instance.ts'
 import { p2, p7 } from './call-promises.ts'

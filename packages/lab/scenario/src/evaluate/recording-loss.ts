@@ -1,4 +1,4 @@
-import { type FaultName, printedName } from '@hsmlab/protocol/local'
+import { type FaultName, printedName } from '@hsmlab/operator-api'
 import { servicesOf } from './disturbances.ts'
 import type { Evidence } from './evidence.ts'
 

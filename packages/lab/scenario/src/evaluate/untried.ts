@@ -1,4 +1,4 @@
-import { type InstanceStatus, placesNamedBy, printedName, serviceNames } from '@hsmlab/protocol/local'
+import { type InstanceStatus, placesNamedBy, printedName, serviceNames } from '@hsmlab/operator-api'
 import type { InjectedFault } from '../ports/events.ts'
 import { stopsService } from './recording-loss.ts'
 

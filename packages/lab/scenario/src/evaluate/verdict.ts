@@ -5,8 +5,8 @@
  * run is inconclusive. The exit code, the text, the page and the JUnit file all show the verdict of `verdictOf`, and derive none of their own.
  */
 
-import { countText } from '@hsmlab/event-sourcing'
-import { type Fault, faultKind, namesAction } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import { type Fault, faultKind, namesAction } from '@hsmlab/operator-api'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutCalls } from '../file/assertions.ts'
 import type { Scenario } from '../file/scenario.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
 import { yamlNumber } from '@hsmlab/user-files/yaml'
 import {
   at,

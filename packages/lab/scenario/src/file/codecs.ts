@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { closest, isObject } from '@hsmlab/event-sourcing'
-import { DURATION_PATTERN, readDuration } from '@hsmlab/user-files'
+import { closest, DURATION_PATTERN, isObject, readDuration } from '@hsmlab/base'
 import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
 
 /** A fragment of a JSON schema (draft-07). */

@@ -1,5 +1,5 @@
-import { countText } from '@hsmlab/event-sourcing'
-import { faultKind, isFaultName } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import { faultKind, isFaultName } from '@hsmlab/operator-api'
 import { checkFires } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'

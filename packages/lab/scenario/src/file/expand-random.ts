@@ -8,7 +8,7 @@
 
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { faultKind, printedName, serviceNames } from '@hsmlab/protocol/local'
+import { faultKind, printedName, serviceNames } from '@hsmlab/operator-api'
 import { EVERY_MILLIS, OVERLAP, RANDOM_FAULTS, type RandomFault } from './random-step.ts'
 import type { Scenario } from './scenario.ts'
 import type { Step } from './steps.ts'

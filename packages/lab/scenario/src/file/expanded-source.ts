@@ -1,6 +1,6 @@
 import { Document, isSeq, visit } from 'yaml'
 import * as E from 'fp-ts/lib/Either.js'
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
 import { decodeYaml } from '@hsmlab/user-files/yaml'
 import type { Scenario } from './scenario.ts'
 import { withoutSecrets } from './secrets.ts'

@@ -1,4 +1,4 @@
-import { endangersHsm, type FaultName, PUBLISHED_LOGINS } from '@hsmlab/protocol/local'
+import { endangersHsm, type FaultName, PUBLISHED_LOGINS } from '@hsmlab/operator-api'
 import { assertsAlarms } from './alarms.ts'
 import type { LoadKind, Scenario } from './scenario.ts'
 import type { Action, ActionName } from './steps.ts'

@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 
 /** An error in a scenario, with the path of YAML keys to its location. */
 export type Mistake = Readonly<{ path: ReadonlyArray<string>; message: string }>

@@ -1,6 +1,5 @@
 import type * as t from 'io-ts'
-import { isObject } from '@hsmlab/event-sourcing'
-import { shellWord } from '@hsmlab/user-files'
+import { isObject, shellWord } from '@hsmlab/base'
 import { count, duration, type Field, flag, form, object, text, word, written } from './codecs.ts'
 
 /** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which run without a shell. */

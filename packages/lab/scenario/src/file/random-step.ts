@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { faultNamesWith } from '@hsmlab/protocol/local'
+import { faultNamesWith } from '@hsmlab/operator-api'
 import { count, duration, type Field, field, listOf, object, word } from './codecs.ts'
 
 /** Faults of single calls are left to the search, which tries them all. */

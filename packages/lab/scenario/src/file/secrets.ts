@@ -2,7 +2,7 @@
  * Finds the secrets of the user's commands and requests by their names. Reports mask them. A generated scenario refers to them as
  * `${secret:NAME}`, which stands for a variable, so that it still runs.
  */
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
 import { READY_MADE } from '@hsmlab/instance/facts'
 
 type Variables = Readonly<Record<string, string | undefined>>

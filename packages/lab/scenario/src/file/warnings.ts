@@ -1,5 +1,5 @@
+import { faultKind, isFaultName, misspeltError, unknownAction } from '@hsmlab/operator-api'
 import { CKR } from '@hsmlab/pkcs11'
-import { faultKind, isFaultName, misspeltError, unknownAction } from '@hsmlab/protocol/local'
 import { paceWarnings } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'

@@ -1,5 +1,5 @@
+import type { Problem } from '@hsmlab/operator-api'
 import type { CkrName } from '@hsmlab/pkcs11'
-import type { Problem } from '@hsmlab/protocol/local'
 import { connectProgram } from '../program/connect-program.ts'
 import { CallFailed, type Program } from '../program/program.ts'
 import { NO_CONNECTION, OK } from './samples.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { Client } from 'pg'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 import { isTransient } from './retry.ts'
 import { NO_ANSWER, NO_CONNECTION, OK } from './samples.ts'

@@ -1,7 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 import { isTransient } from './retry.ts'
 import { NO_ANSWER, OK, WRONG_RESULT } from './samples.ts'

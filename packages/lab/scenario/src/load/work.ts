@@ -1,6 +1,6 @@
 import { createHash, randomBytes, verify } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { CKO, type CkrName } from '@hsmlab/pkcs11'
 import type { LoadKind } from '../file/scenario.ts'
 import { CallFailed, type Program } from '../program/program.ts'

@@ -1,4 +1,4 @@
-import type { Fault, FaultName, HsmTraffic } from '@hsmlab/protocol/local'
+import type { Fault, FaultName, HsmTraffic } from '@hsmlab/operator-api'
 
 /** A human-readable event of a run. `at` counts milliseconds from the start of the load. */
 export type RunEvent = Readonly<{

@@ -1,4 +1,5 @@
 import type {
+  AlarmView,
   AsyncResult,
   ClusterLogins,
   Fault,
@@ -6,8 +7,7 @@ import type {
   InstanceStatus,
   Loss,
   Recording,
-  AlarmView,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import type { ExploreStep } from '../file/explore-step.ts'
 import type { Inventory } from '../file/resources.ts'
 

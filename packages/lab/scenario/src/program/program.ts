@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { CallName, P11KitClient, RequestOf, ResponseOf } from '@hsmlab/pkcs11-server/p11-kit'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type CkmName, type CkrName, CKU } from '@hsmlab/pkcs11'
 import { attributes, mechanism, P256, READ_WRITE, type Template } from './template.ts'
 

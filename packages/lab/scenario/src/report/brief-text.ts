@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
 import { codeText, listText, missedText } from '../evaluate/format.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'

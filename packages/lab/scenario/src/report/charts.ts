@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import {
   chart,
   type Frame,
@@ -13,7 +13,7 @@ import {
   seconds,
   stacks,
 } from '@hsmlab/html-report'
-import { printedName } from '@hsmlab/protocol/local'
+import { printedName } from '@hsmlab/operator-api'
 import type { ClientReport, HsmReport, Report } from './report.ts'
 import { periodText } from './text.ts'
 

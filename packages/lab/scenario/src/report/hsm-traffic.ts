@@ -1,4 +1,4 @@
-import { binMillis, type HsmTraffic } from '@hsmlab/protocol/local'
+import { binMillis, type HsmTraffic } from '@hsmlab/operator-api'
 import type { Latencies } from '../evaluate/statistics.ts'
 import type { Observation } from '../ports/events.ts'
 import type { Bucket } from './report.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { html, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
 import { codeText, errorsText } from '../evaluate/format.ts'
 import { type HistoryEntry, historyOf } from './history.ts'

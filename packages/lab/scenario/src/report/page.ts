@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { type Frame, html, htmlPage, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
 import { clientName, percent, unitOf } from '../evaluate/format.ts'
 import {

@@ -1,4 +1,4 @@
-import { errorKindOf } from '@hsmlab/protocol/local'
+import { errorKindOf } from '@hsmlab/operator-api'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import { recordingLoss } from '../evaluate/recording-loss.ts'
 import type { CallsReport } from './report.ts'

@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 import { seconds } from '@hsmlab/html-report'
 import { rulesOffText } from '@hsmlab/ports'
 import { clientName, codeText, errorsText, listText, missedText, timesText, unitOf } from '../evaluate/format.ts'

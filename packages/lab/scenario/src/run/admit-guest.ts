@@ -13,7 +13,7 @@ import {
   type Loss,
   lossesOrUnchecked,
   lossText,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { assertsAlarms } from '../file/alarms.ts'
 import { lastingEffectsOf, withFreeUserNames } from '../file/footprint.ts'
 import { placesIn } from '../file/places.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type InstanceStatus, LOCAL_ERROR } from '@hsmlab/protocol/local'
+import { type InstanceStatus, LOCAL_ERROR } from '@hsmlab/operator-api'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 

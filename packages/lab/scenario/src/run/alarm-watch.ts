@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { mutex } from '@hsmlab/event-sourcing'
-import type { AlarmView } from '@hsmlab/protocol/local'
+import { mutex } from '@hsmlab/base'
+import type { AlarmView } from '@hsmlab/operator-api'
 import { type AlarmFacts, alarmsNamed, NO_ALARM_FACTS, undecidedUntil } from '../evaluate/alarms.ts'
 import { minutes } from '../evaluate/format.ts'
 import { assertsAlarms, firesOf, isWatched, quietOf } from '../file/alarms.ts'

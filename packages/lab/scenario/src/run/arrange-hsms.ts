@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, ClusterStatus, HsmStatus } from '@hsmlab/protocol/local'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand } from '@hsmlab/base'
+import type { AsyncResult, ClusterStatus, HsmStatus } from '@hsmlab/operator-api'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { isAgreed } from './agreement.ts'

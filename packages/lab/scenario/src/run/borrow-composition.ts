@@ -8,8 +8,8 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult } from '@hsmlab/protocol/local'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { type Composition, otherClientsOf, programContainer } from '../docker/composition.ts'
 import { byDocker, stopContainers } from '../docker/containers.ts'
 import {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AsyncResult, type InstanceStatus, printedName, storedName } from '@hsmlab/protocol/local'
+import { type AsyncResult, type InstanceStatus, printedName, storedName } from '@hsmlab/operator-api'
 import { expandRandom, type FaultTargets, hasRandomStep } from '../file/expand-random.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { RunningInstance } from '../ports/instance.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Commands } from '../command/commands.ts'
 import type { Subject } from '../file/explore-step.ts'
 import { commandText } from '../file/own-programs.ts'

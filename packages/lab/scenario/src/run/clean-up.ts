@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { countText, utf8Bytes } from '@hsmlab/event-sourcing'
+import { countText, utf8Bytes } from '@hsmlab/base'
 import { listText } from '../evaluate/format.ts'
 import { codeOfError, connection } from '../load/connection.ts'
 import { DELETION_DAYS } from '../load/key-store.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
-import { type AsyncResult, Fault, type InstanceStatus } from '@hsmlab/protocol/local'
+import { type AsyncResult, Fault, type InstanceStatus } from '@hsmlab/operator-api'
 import { placesIn, replacePlaces, symbolicPlace, type SymbolicPlace } from '../file/places.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 

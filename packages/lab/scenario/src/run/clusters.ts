@@ -4,7 +4,7 @@ import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { defaultVpc, homeZonesOf } from '@hsmlab/domain/cluster'
 import { type AwsApiClient, type DescribedCluster, restoreBackup } from '@hsmlab/instance'
 import { READY_MADE } from '@hsmlab/instance/facts'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 
 type Clusters = Pick<

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { historyAt, type ReplayedHsm } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { ClusterContents, HsmContent } from '../ports/instance.ts'
 
 const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMember: boolean): HsmContent => ({

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Fault, placesNamedBy } from '@hsmlab/protocol/local'
+import { type Fault, placesNamedBy } from '@hsmlab/operator-api'
 import type { Turn } from '../load/client-turns.ts'
 import { pause, poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
-import { type AsyncResult, type Fault, faultArguments, faultKind } from '@hsmlab/protocol/local'
+import { type AsyncResult, type Fault, faultArguments, faultKind } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 
 type InjectedFault = Readonly<{ id: string | undefined; text: string }>

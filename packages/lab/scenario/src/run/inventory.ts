@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { historyAt, isAway } from '@hsmlab/audit'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { Inventory } from '../file/resources.ts'
 
 /** Counts the resources of an instance. HSMs in `staleZones` are ignored, because they may not have received a deletion yet. */

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { type InstanceStatus, publishedLoginProblem } from '@hsmlab/protocol/local'
+import { type InstanceStatus, publishedLoginProblem } from '@hsmlab/operator-api'
 import { publishedUsersOf } from '../file/footprint.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { database } from '../load/database.ts'

@@ -12,8 +12,8 @@ import {
   replaySummary,
   verifyAudit,
 } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import { countText } from '@hsmlab/base'
+import type { Problem } from '@hsmlab/operator-api'
 import type { CheckResult, LogChecks, RunGaps } from '../ports/instance.ts'
 
 type Items = ReturnType<typeof evidenceItems>

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { NATS_SERVER_HINT } from '@hsmlab/adapter-nats/server'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
-import { type AsyncResult, type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
+import { type AsyncResult, type Fault, faultArguments, type Problem } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 
 /**

@@ -5,7 +5,7 @@
  * cluster the user means, so that is refused too.
  */
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, InstanceStatus } from '@hsmlab/protocol/local'
+import type { AsyncResult, InstanceStatus } from '@hsmlab/operator-api'
 import type { Scenario } from '../file/scenario.ts'
 import { testsOwnProgram, usesAlias, usesCli, usesKms } from '../file/uses.ts'
 import { keyStore, READY_MADE_ALIAS } from '../load/key-store.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult } from '@hsmlab/protocol/local'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand } from '@hsmlab/base'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { byDocker, type Container, stopContainers } from '../docker/containers.ts'
 import type { Docker } from '../docker/docker.ts'
 import { reachesHsm } from '../evaluate/hits.ts'

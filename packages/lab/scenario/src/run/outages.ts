@@ -1,10 +1,4 @@
-import {
-  type FaultHistory,
-  HISTORY_ENTRIES_MAX,
-  placesNamedBy,
-  SOURCE_LABELS,
-  storedName,
-} from '@hsmlab/protocol/local'
+import { type FaultHistory, HISTORY_ENTRIES_MAX, placesNamedBy, SOURCE_LABELS, storedName } from '@hsmlab/operator-api'
 import { RECOVERY_MILLIS, servicesOf } from '../evaluate/disturbances.ts'
 import type { InjectedFault, Outage } from '../ports/events.ts'
 

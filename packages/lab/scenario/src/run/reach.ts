@@ -9,8 +9,8 @@ import {
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
 import { byName, programEnvironment, resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/instance'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
-import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** A connection from this host to a running instance. */
 export type InstanceConnection = Readonly<{

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
-import { wholeRecording } from '@hsmlab/protocol/local'
+import { wholeRecording } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 
 /** Implements `RunningInstance.record`. Recording fails while a fault makes a service unreachable. */

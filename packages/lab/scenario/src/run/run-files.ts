@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, type Output } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 import { hasRandomStep } from '../file/expand-random.ts'
 import { junitXml } from '../report/junit.ts'
 import { reportPage } from '../report/page.ts'

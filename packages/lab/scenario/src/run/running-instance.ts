@@ -5,7 +5,7 @@ import { isRemote, NOT_RUNNING, readInstanceFile } from '@hsmlab/adapter-node/lo
 import { deletedKeyLabels } from '@hsmlab/audit'
 import { runConfigure } from '@hsmlab/cloudhsm-cli'
 import { awsApiClient, finishCluster } from '@hsmlab/instance'
-import type { AsyncResult, InstanceStatus, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, InstanceStatus, Problem } from '@hsmlab/operator-api'
 import type { RunningInstance } from '../ports/instance.ts'
 import { awsClusters } from './clusters.ts'
 import { contents } from './contents.ts'

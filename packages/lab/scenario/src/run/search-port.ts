@@ -1,6 +1,6 @@
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { Host, PrivateOptions } from '@hsmlab/instance'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import type { CheckOutput } from '../command/user-commands.ts'
 import type { HitEvidence } from '../evaluate/hits.ts'
 import type { Subject } from '../file/explore-step.ts'

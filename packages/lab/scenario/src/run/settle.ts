@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { SETTLE_MILLIS } from '../file/alarms.ts'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { seconds } from '@hsmlab/html-report'
-import { faultArguments, placesNamedBy, printedName, type Problem } from '@hsmlab/protocol/local'
+import { faultArguments, placesNamedBy, printedName, type Problem } from '@hsmlab/operator-api'
 import { retriesText } from '../evaluate/format.ts'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, Step } from '../file/steps.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmStatus, InstanceStatus } from '@hsmlab/protocol/local'
+import type { HsmStatus, InstanceStatus } from '@hsmlab/operator-api'
 import { pause } from '../ports/clock.ts'
 import type { Observation, RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'

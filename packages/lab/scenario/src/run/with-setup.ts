@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { withHosts } from '@hsmlab/instance'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 import { quotaArguments } from './fresh-instance.ts'
 import type { RunIo, ScenarioOptions } from './run-opened.ts'
 import { withComposition } from './with-composition.ts'

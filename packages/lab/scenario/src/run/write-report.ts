@@ -3,7 +3,7 @@ import { access, constants, mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { checkOutputs, type Output, tryFile, withHome, writeOutput } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/operator-api'
 
 export const asReportProblem = E.mapLeft((message: string) => ({ code: 'ReportNotWritten', message }))
 

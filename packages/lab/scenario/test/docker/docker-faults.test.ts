@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Fault, readFault } from '@hsmlab/protocol/local'
+import { type Fault, readFault } from '@hsmlab/operator-api'
 import { type CompositionChoice, type DockerFaults, dockerFaults, findComposition } from '../../src/index.ts'
 import { fakeDocker } from './fake-docker.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { Fault } from '@hsmlab/protocol/local'
+import type { Fault } from '@hsmlab/operator-api'
 import { type PromiseResult, evaluatePromises } from '../../src/evaluate/promises.ts'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { calls, content, evidence, injected, SCENARIO, observation } from '../support/evidence.ts'

@@ -1,4 +1,4 @@
-import type { AlarmView } from '@hsmlab/protocol/local'
+import type { AlarmView } from '@hsmlab/operator-api'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { type Inventory, RESOURCE_KINDS } from '../../src/file/resources.ts'
 import type { Observation } from '../../src/ports/events.ts'

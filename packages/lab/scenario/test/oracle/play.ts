@@ -1,7 +1,7 @@
 /** Plays a world with the real timeline and the real pacing of the load. Only the instance behind them is a model. */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { type Fault, faultArguments } from '@hsmlab/protocol/local'
+import { type Fault, faultArguments } from '@hsmlab/operator-api'
 import type { Evidence, SeenCall } from '../../src/evaluate/evidence.ts'
 import type { LoadClient } from '../../src/file/scenario.ts'
 import type { Action, Step } from '../../src/file/steps.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { binMillis, latencyBin } from '@hsmlab/protocol/local'
+import { binMillis, latencyBin } from '@hsmlab/operator-api'
 import { hsmBuckets, hsmTotals, latenciesOf, trafficBetween } from '../../src/report/hsm-traffic.ts'
 import { reportPage } from '../../src/report/page.ts'
 import { makeReport } from '../../src/report/make-report.ts'

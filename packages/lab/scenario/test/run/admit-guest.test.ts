@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Fault, LoginState, Loss } from '@hsmlab/protocol/local'
+import type { Fault, LoginState, Loss } from '@hsmlab/operator-api'
 import { readScenario } from '../../src/file/read-scenario.ts'
 import type { RunningInstance } from '../../src/ports/instance.ts'
 import { admitGuest } from '../../src/run/admit-guest.ts'

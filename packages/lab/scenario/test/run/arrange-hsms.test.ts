@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import { arrangeHsms, type HsmPlace, spreadPlaces } from '../../src/run/arrange-hsms.ts'
 
 const ZONES = ['a', 'b', 'c']

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/operator-api'
 import type { Scenario } from '../../src/file/scenario.ts'
 import type { RunningInstance } from '../../src/ports/instance.ts'
 import { clusterPlaces } from '../../src/run/cluster-places.ts'

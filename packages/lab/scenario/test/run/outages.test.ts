@@ -1,5 +1,5 @@
 import test from 'ava'
-import { type Fault, type FaultHistory, HISTORY_ENTRIES_MAX } from '@hsmlab/protocol/local'
+import { type Fault, type FaultHistory, HISTORY_ENTRIES_MAX } from '@hsmlab/operator-api'
 import { outagesIn } from '../../src/run/outages.ts'
 import { injected } from '../support/evidence.ts'
 

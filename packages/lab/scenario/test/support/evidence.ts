@@ -1,4 +1,4 @@
-import { type Fault, faultArguments } from '@hsmlab/protocol/local'
+import { type Fault, faultArguments } from '@hsmlab/operator-api'
 import { NO_ALARM_FACTS } from '../../src/evaluate/alarms.ts'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import type { Scenario } from '../../src/file/scenario.ts'

@@ -1,5 +1,5 @@
-import { invariant } from '@hsmlab/event-sourcing'
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/base'
 import { MESSAGE_BYTES_MAX, type RequestFailure, type Requests, type Subject } from '@hsmlab/ports'
 import { happenIn, type Participant, type Wire } from './wire.ts'
 

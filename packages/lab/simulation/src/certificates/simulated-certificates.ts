@@ -2,7 +2,6 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { p256 } from '@noble/curves/nist.js'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { type CryptoEngine } from '@hsmlab/crypto'
 import {
   type Base64,
   Base64Codec,
@@ -14,7 +13,8 @@ import {
   toBase64,
   unlessThrown,
   utf8Bytes,
-} from '@hsmlab/event-sourcing'
+} from '@hsmlab/base'
+import { type CryptoEngine } from '@hsmlab/crypto'
 import { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CertificateRejection, CertificateRole, CertificateVerifier, HardwareIssuer } from '@hsmlab/ports'
 import { publicPoint } from '../engine/public-point.ts'

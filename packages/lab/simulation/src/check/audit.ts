@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AuditSink } from '@hsmlab/audit-sink'
+import { canonicalJson } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import {
   type AuditCursor,
@@ -11,7 +12,6 @@ import {
   verifyAuditChain,
 } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
-import { canonicalJson } from '@hsmlab/event-sourcing'
 import type { HsmLogFacts } from './durability.ts'
 import type { Violation } from './violation.ts'
 

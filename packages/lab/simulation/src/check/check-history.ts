@@ -1,7 +1,7 @@
 import * as A from 'fp-ts/lib/Array.js'
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Hsm } from '@hsmlab/hsm-node'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Cluster, placementsOf } from '../cluster/cluster.ts'
 import type { Journal } from '../history/record.ts'
 import { deletesHsm, losesStorage, type Plan, STEADY_AES, STEADY_PAIR } from '../history/steps.ts'

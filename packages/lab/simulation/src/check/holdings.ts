@@ -1,4 +1,4 @@
-import { canonicalJson } from '@hsmlab/event-sourcing'
+import { canonicalJson } from '@hsmlab/base'
 import type { HsmId } from '@hsmlab/domain'
 import { type HsmState, type KeyEntry, readHsmSnapshot } from '@hsmlab/domain/hsm'
 import type { Sample } from './replay.ts'

@@ -1,5 +1,5 @@
+import { fromBase64, utf8Text } from '@hsmlab/base'
 import type { HsmEvent, KeyRecord } from '@hsmlab/domain/hsm'
-import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { HsmLogFacts } from './durability.ts'
 import type { Violation } from './violation.ts'
 

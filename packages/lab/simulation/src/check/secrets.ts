@@ -1,4 +1,4 @@
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 
 /** Secret strings that programs use. They must not appear outside an HSM. */
 export const SECRETS = {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import type { World } from './world.ts'
 
 /** Time between two checks of a condition, in milliseconds. Checking all HSMs is expensive. */

@@ -1,4 +1,4 @@
-import { fromBase64, isObject, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, isObject, toBase64 } from '@hsmlab/base'
 import { orderedBytes } from '@hsmlab/ports/memory'
 import { newStoreImage, type StoreImage } from '../disk/store-image.ts'
 import { EVERYTHING } from '../disk/tamper.ts'

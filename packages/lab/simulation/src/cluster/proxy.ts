@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import {
   type Application,
   type ClusterClient,
@@ -7,7 +8,6 @@ import {
   followClusters,
 } from '@hsmlab/client'
 import type { HsmId } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Strictness } from '@hsmlab/ports'
 import type { Role } from '@hsmlab/protocol'
 import type { Zone } from '../bus/network.ts'

@@ -1,5 +1,5 @@
 import { p256 } from '@noble/curves/nist.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { remembered } from '../remembered.ts'
 
 const points = new Map<string, Uint8Array>()

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { Application, ClientResult } from '@hsmlab/client'
 import type { HsmId, Username } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { SECRETS } from '../check/secrets.ts'
 import { placementsOf, proxyNamed } from '../cluster/cluster.ts'
 import { proxyOf } from '../cluster/programs.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { proxyNamed } from '../cluster/cluster.ts'
 import { proxyOf } from '../cluster/programs.ts'
 import { NOTHING_TO_DO, type Performance, type Performer, type Result } from './performance.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import { type Cluster, proxyNamed } from '../cluster/cluster.ts'
 import { perform } from './perform.ts'
 import { type CreatedKey, newJournal } from './record.ts'

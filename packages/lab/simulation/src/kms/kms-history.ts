@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { buildCluster } from '../cluster/build-cluster.ts'
 import { isSettled } from '../cluster/cluster.ts'
 import { drive, pass } from '../cluster/drive.ts'

@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes } from '@hsmlab/base'
 import { type EventStore, type OpenFailure, openEventStore, payloadOf } from '@hsmlab/event-store'
 import { type DiskFaults, type SeededDisk, seededDisk } from '../../src/disk/seeded-disk.ts'
 import { numbersFrom } from './numbers.ts'

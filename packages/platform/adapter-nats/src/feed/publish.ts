@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { type FeedEntry, type FeedFailure, MESSAGE_BYTES_MAX } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
 import { type JetStreamClient, JetStreamError, type JetStreamManager } from '@nats-io/jetstream'

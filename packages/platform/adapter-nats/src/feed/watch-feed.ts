@@ -11,10 +11,10 @@
  */
 
 import { setTimeout } from 'node:timers/promises'
-import type { FeedProblem } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import type { JetStreamManager } from '@nats-io/jetstream'
 import type { ServerInfo } from '@nats-io/transport-node'
+import type { FeedProblem } from '@hsmlab/operator-api'
 import { type Connection, readGreeting } from '../connection.ts'
 import type { NatsBusOptions } from '../options.ts'
 import { serverNameOf } from '../server-name.ts'

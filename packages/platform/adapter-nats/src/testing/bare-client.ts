@@ -1,5 +1,5 @@
-import type { NatsAccess } from '@hsmlab/protocol/local'
 import { connect } from '@nats-io/transport-node'
+import type { NatsAccess } from '@hsmlab/operator-api'
 import { securityOptions } from '../security-options.ts'
 
 /** The plain NATS client without hsmlab's bus, as a baseline for comparisons. */

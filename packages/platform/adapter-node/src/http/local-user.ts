@@ -10,7 +10,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Socket } from 'node:net'
 import { endianness } from 'node:os'
-import { mutex } from '@hsmlab/event-sourcing'
+import { mutex } from '@hsmlab/base'
 import type { LocalUser } from '@hsmlab/ports'
 import { isSystemError, systemErrorMessage } from '../local/system-reason.ts'
 import { withFile } from '../system/with-file.ts'

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { BlockList, isIP } from 'node:net'
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 import type { Peer } from '@hsmlab/ports'
 
 /** Some sandboxes forbid listing the network interfaces. */

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { TLSSocket } from 'node:tls'
 import type { Either } from 'fp-ts/lib/Either.js'
-import { joinBytes, type Tagged, tryAsync } from '@hsmlab/event-sourcing'
+import { joinBytes, type Tagged, tryAsync } from '@hsmlab/base'
 import {
   ClientGone,
   closeBody,

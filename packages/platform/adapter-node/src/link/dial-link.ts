@@ -2,8 +2,8 @@ import { createServer, type Http2Session, type IncomingHttpHeaders, type ServerH
 import type { Duplex } from 'node:stream'
 import { connect, type TLSSocket } from 'node:tls'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
-import type { OperatorAddress } from '@hsmlab/protocol/local'
+import type { Tagged } from '@hsmlab/base'
+import type { OperatorAddress } from '@hsmlab/operator-api'
 import { systemReason } from '../local/system-reason.ts'
 import {
   BEAT_MILLIS,

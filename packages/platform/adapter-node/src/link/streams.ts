@@ -7,7 +7,7 @@ import {
   type LocalConnection,
   type LocalMethods,
   type LocalPeer,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { listenAt, type ListenFailure, type SocketListener } from '../local/listen.ts'
 import { connectionOf, feed } from '../local/unix-socket.ts'
 

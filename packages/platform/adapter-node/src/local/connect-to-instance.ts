@@ -11,7 +11,7 @@ import {
   type LocalMethods,
   OPEN_FILES_FIX,
   openFilesText,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { isRemote, type InstanceAddress } from '../remote/remote-instance.ts'
 import { findExhaustion } from '../system/open-files.ts'
 import { dialInstance } from './dial-instance.ts'

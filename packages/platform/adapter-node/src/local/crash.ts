@@ -5,7 +5,7 @@
 
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { isObject, parseJson } from '@hsmlab/base'
 import { CRASH, type Logger, stackOf, withoutValues } from '@hsmlab/ports'
 import { INSTANCE_FILE_NAME } from './instance.ts'
 import { lastLines } from './last-lines.ts'

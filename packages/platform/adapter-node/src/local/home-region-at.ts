@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { LocalError } from '@hsmlab/protocol/local'
+import type { LocalError } from '@hsmlab/operator-api'
 import type { InstanceAddress } from '../remote/remote-instance.ts'
 import { withControl } from './connect-to-instance.ts'
 

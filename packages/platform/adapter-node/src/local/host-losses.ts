@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type HostLoss, HostLosses, type LocalError } from '@hsmlab/protocol/local'
+import { type HostLoss, HostLosses, type LocalError } from '@hsmlab/operator-api'
 import { instancePaths } from './instance-paths.ts'
 import { readOptionalRecord } from './service-keys-file.ts'
 

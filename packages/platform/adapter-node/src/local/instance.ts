@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { readFile, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { InstanceFile } from '@hsmlab/protocol/local'
+import { InstanceFile } from '@hsmlab/operator-api'
 import { writeSecretFile } from './secret-file.ts'
 import { isSystemError, systemReason } from './system-reason.ts'
 

@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import { system } from '../system/index.ts'
 import type { SocketUsers } from '../system/system.ts'
 

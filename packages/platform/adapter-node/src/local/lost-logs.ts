@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/operator-api'
 import { instancePaths } from './instance-paths.ts'
 
 /** For a data folder whose instance does not run: the problem, if that instance took logs with it that it had in memory. */

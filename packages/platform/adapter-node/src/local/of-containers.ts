@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { composeCommand } from '@hsmlab/user-files'
+import { composeCommand } from '@hsmlab/base'
 
 /** Whether the folder belongs to Docker Compose: it is the operator's volume, or `scripts/make-nats-credentials` has prepared it. */
 export const isOfContainers = (dataDirectory: string): boolean => existsSync(join(dataDirectory, 'nats', 'ca'))

@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 import { pemBlocks, pemKind, pemText, problemText, readText } from '@hsmlab/user-files'
 import { readNamedBytes } from './named-file.ts'
 

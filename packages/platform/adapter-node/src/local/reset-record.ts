@@ -1,5 +1,5 @@
 import type * as E from 'fp-ts/lib/Either.js'
-import { type LocalError, ResetRecord } from '@hsmlab/protocol/local'
+import { type LocalError, ResetRecord } from '@hsmlab/operator-api'
 import { instancePaths } from './instance-paths.ts'
 import { readOptionalRecord } from './service-keys-file.ts'
 

@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, createMac, createSecretKey, type KeyObject } from 'node:crypto'
+import { unlessThrown } from '@hsmlab/base'
 import type { AesKey, BlockCipherKey, Direction } from '@hsmlab/crypto'
-import { unlessThrown } from '@hsmlab/event-sourcing'
 import { joined, plain } from './bytes.ts'
 import { opensslHmac } from './hash.ts'
 

@@ -7,8 +7,8 @@ import {
   sign,
   verify,
 } from 'node:crypto'
+import { unlessThrown } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { unlessThrown } from '@hsmlab/event-sourcing'
 import { plain } from './bytes.ts'
 
 type Okp = 'x25519' | 'ed25519'

@@ -1,5 +1,6 @@
 import { constants, createPrivateKey, createPublicKey, generatePrime, publicEncrypt } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
+import { unlessThrown } from '@hsmlab/base'
 import {
   ABOVE_MODULUS,
   bytesToNumber,
@@ -11,7 +12,6 @@ import {
   rsaKeyFromPrimes,
   rsaSpki,
 } from '@hsmlab/crypto'
-import { unlessThrown } from '@hsmlab/event-sourcing'
 import { plain } from './bytes.ts'
 import type { WorkerPool } from './worker-pool.ts'
 

@@ -1,4 +1,4 @@
-import type { LocalError } from '@hsmlab/protocol/local'
+import type { LocalError } from '@hsmlab/operator-api'
 import { systemReason } from '../local/system-reason.ts'
 
 /** The error code when no instance runs on the data folder or responds at the URL. */

@@ -11,7 +11,7 @@ import {
   localClient,
   type LocalError,
   VERSION_HEADER,
-} from '@hsmlab/protocol/local'
+} from '@hsmlab/operator-api'
 import { CONNECT_MILLIS_MAX, connectFailure, notHsmlab, NOT_RUNNING, SILENT } from './connect-failure.ts'
 import { remoteAccess, type RemoteAccess, type RemoteInstance } from './remote-instance.ts'
 import { trustOf } from './trust.ts'

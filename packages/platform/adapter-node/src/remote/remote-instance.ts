@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isToken, type LocalError, TOKEN_EXPECTED } from '@hsmlab/protocol/local'
+import { isToken, type LocalError, TOKEN_EXPECTED } from '@hsmlab/operator-api'
 import { isLoopback } from '../http/peers.ts'
 
 /** A remote instance, as configured by `HSMLAB_URL`, `HSMLAB_API_TOKEN` and `HSMLAB_CA`. `version` is the caller's version. */

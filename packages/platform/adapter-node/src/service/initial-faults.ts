@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { parseJson } from '@hsmlab/event-sourcing'
-import { FaultState } from '@hsmlab/protocol/local'
+import { parseJson } from '@hsmlab/base'
+import { FaultState } from '@hsmlab/operator-api'
 
 /** Reads the faults that are active at startup from `HSMLAB_FAULTS`, so that a partitioned zone is isolated from its first message on. */
 export const initialFaults = (environment: Readonly<Record<string, string | undefined>>): FaultState => {

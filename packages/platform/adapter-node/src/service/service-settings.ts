@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Tagged } from '@hsmlab/base'
 import type { LogLevel } from '@hsmlab/ports'
 
 /** The settings that every service of a distributed instance reads from its environment. */

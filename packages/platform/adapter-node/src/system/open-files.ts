@@ -8,9 +8,9 @@
 
 import { closeSync, openSync, readdirSync, readFileSync } from 'node:fs'
 import type { Socket } from 'node:net'
-import { isObject } from '@hsmlab/event-sourcing'
+import { isObject } from '@hsmlab/base'
+import { fileReserveOf, isOutOfFiles, OPEN_FILES_FIX, type OpenFiles, openFilesText } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
-import { fileReserveOf, isOutOfFiles, OPEN_FILES_FIX, type OpenFiles, openFilesText } from '@hsmlab/protocol/local'
 
 /** How long a connection may use the reserve. `hsmlab status` takes two seconds during an outage. */
 const SURPLUS_MILLIS_MAX = 5000

@@ -12,7 +12,7 @@ import {
   KeyUsage,
   KeyUsageFlags,
 } from '@peculiar/asn1-x509'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 
 /** A certificate parsed by OpenSSL, plus the fields that Node's API does not expose. */
 export type ParsedCertificate = Readonly<{

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 import type { CertificateRejection, CertificateRole } from '@hsmlab/ports'
 import { pemKind } from '@hsmlab/user-files'
 import { parseCertificate, type ParsedCertificate } from './certificate.ts'

@@ -1,5 +1,5 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject } from 'node:crypto'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { HardwareIssuer } from '@hsmlab/ports'
 import { certifyListener } from './listener-certificate.ts'
 import { type DistinguishedName, issueCertificate, requestCertificate } from './issue.ts'

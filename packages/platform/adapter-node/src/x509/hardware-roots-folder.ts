@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Either } from 'fp-ts/lib/Either.js'
-import { type Tagged, tryAsync } from '@hsmlab/event-sourcing'
+import { type Tagged, tryAsync } from '@hsmlab/base'
 import { readFileIfAny } from '../local/secret-file.ts'
 import { writeWholeFile } from '../local/whole-file.ts'
 import { createHardwareRoots, type HardwareRoots, type Root } from './hardware-issuer.ts'

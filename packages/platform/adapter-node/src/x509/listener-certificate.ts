@@ -20,7 +20,7 @@ import {
   Name,
   RelativeDistinguishedName,
 } from '@peculiar/asn1-x509'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { ListenerRequest } from '@hsmlab/ports'
 import { parseCertificate } from './certificate.ts'
 import { extension, issueCertificate } from './issue.ts'

@@ -1,6 +1,6 @@
 import { AsnConvert } from '@peculiar/asn1-schema'
 import { AlgorithmIdentifier } from '@peculiar/asn1-x509'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/base'
 import type { CertificateRejection } from '@hsmlab/ports'
 import { KEY_USAGE, type ParsedCertificate } from './certificate.ts'
 

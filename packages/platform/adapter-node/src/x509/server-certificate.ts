@@ -16,7 +16,7 @@ import {
   NameConstraints,
   SubjectAlternativeName,
 } from '@peculiar/asn1-x509'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { DAY_MICROS } from '@hsmlab/base'
 import type { Root } from './hardware-issuer.ts'
 import { type CertificateOrder, type DistinguishedName, extension, issueCertificate } from './issue.ts'
 import { pemBlocks } from './pem.ts'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { serveLocal } from '@hsmlab/protocol/local'
+import { serveLocal } from '@hsmlab/operator-api'
 import { connectToInstance, listenOnUnixSocket, writeInstanceFile } from '../../src/local/index.ts'
 
 test('the socket of a data folder is found where the folder is mounted', async (t) => {

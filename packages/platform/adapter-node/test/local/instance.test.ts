@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import type { InstanceFile } from '@hsmlab/protocol/local'
+import type { InstanceFile } from '@hsmlab/operator-api'
 import { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from '../../src/local/index.ts'
 
 const folder = (context: ExecutionContext): string => {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { localClient, type LocalHandlers, serveLocal } from '@hsmlab/protocol/local'
+import { localClient, type LocalHandlers, serveLocal } from '@hsmlab/operator-api'
 import { connectToUnixSocket, listenOnUnixSocket, type SocketListener } from '../../src/local/index.ts'
 
 const METHODS = {

@@ -5,7 +5,7 @@
 
 import * as t from 'io-ts'
 import { AvailabilityZoneCodec } from '@hsmlab/domain'
-import { printedName, storedName } from './service-names.ts'
+import { printedName, storedName } from '../instance/service-names.ts'
 
 /** The component whose failure has refused a call. `hsm` includes the HSM nodes. */
 export const FailedComponent = t.keyof({

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /** The searches of one program for one label, id or handle that found no key. They are no failures. */
 export const EmptySearch = struct(

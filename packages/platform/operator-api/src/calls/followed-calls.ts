@@ -1,8 +1,8 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
-import { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
+import { struct } from '@hsmlab/base'
+import { LOCAL_LINE_SIZE_MAX } from '../wire/line-reader.ts'
 import { FailedComponent } from './call-needs.ts'
-import type { ServiceApi } from './service-api.ts'
+import type { ServiceApi } from '../wire/service-api.ts'
 
 /** One line of a program's calls. It has no PIN, key value or data. */
 export const FollowedCall = struct(

@@ -1,4 +1,4 @@
-import type { Interval } from './profile-methods.ts'
+import type { Interval } from '../methods/profile-methods.ts'
 
 export const emptyInterval = (atMicros: number): Interval => ({
   atMicros,

@@ -1,6 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
-import { visible } from '@hsmlab/user-files'
+import { struct, visible } from '@hsmlab/base'
 
 /** The refused calls with one cause. The texts are those of the first call. */
 const RefusalCause = struct(

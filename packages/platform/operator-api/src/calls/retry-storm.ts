@@ -1,4 +1,4 @@
-import type { ProgramCall } from './recording-methods.ts'
+import type { ProgramCall } from '../methods/recording-methods.ts'
 
 /**
  * Tells a retry storm from the retries of many workers that each back off.

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
 import { CLI_CALLS, isCliCall } from './cli-calls.ts'
 import { flagParam, latencyParam, namesAction, numberParam, textParam } from './fault-params.ts'

@@ -1,4 +1,4 @@
-import type { ClientMethods } from './client-methods.ts'
+import type { ClientMethods } from '../methods/client-methods.ts'
 
 /** The other methods do not reach the cluster. `connect` is the start of the tool, which precedes its first request. */
 type CliCall = Exclude<keyof ClientMethods, 'announce' | 'configure' | 'relax' | 'leniency' | 'clusters'> | 'connect'

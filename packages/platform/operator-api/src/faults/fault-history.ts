@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
-import { isObject, oneOf, struct } from '@hsmlab/event-sourcing'
-import type { ActiveFault, EndedFault } from './instance-status.ts'
-import { Capability } from './diagnosis.ts'
+import { isObject, oneOf, struct } from '@hsmlab/base'
+import type { ActiveFault, EndedFault } from '../status/instance-status.ts'
+import { Capability } from '../status/diagnosis.ts'
 import type { Fault } from './faults.ts'
 
 /** The operator's event log, which records faults and outages. */

@@ -1,8 +1,15 @@
 import * as t from 'io-ts'
+import { DURATION_PATTERN, readDuration } from '@hsmlab/base'
 import { AvailabilityZoneCodec, type AvailabilityZone, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { matches } from '@hsmlab/policy'
-import { DURATION_PATTERN, readDuration } from '@hsmlab/user-files'
-import { isServiceName, orList, printedName, type ServiceName, serviceNames, storedName } from './service-names.ts'
+import {
+  isServiceName,
+  orList,
+  printedName,
+  type ServiceName,
+  serviceNames,
+  storedName,
+} from '../instance/service-names.ts'
 
 /** The form of a value on a command line: `list` has commas, `flag` is the name alone. */
 export type FaultParamKind = 'text' | 'list' | 'number' | 'flag'

@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { isObject } from '@hsmlab/base'
 import { AvailabilityZoneCodec } from '@hsmlab/domain'
-import { isObject } from '@hsmlab/event-sourcing'
 import { STALE_ACTIONS } from './aws-fault-facts.ts'
 import { type FaultParam, type FaultParams, namesAction } from './fault-params.ts'
 import { type FaultFacts, FAULTS, KEY_SYNC_DELAY_MILLIS, type RunMode, SHORT_SESSION_MILLIS } from './fault-table.ts'
-import { orList, printedName, storedName } from './service-names.ts'
+import { orList, printedName, storedName } from '../instance/service-names.ts'
 
 /** The maximum duration of a fault, in milliseconds: one day. */
 export const FAULT_MILLIS_MAX = 86_400_000

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import { invariant } from '@hsmlab/base'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
-import { invariant } from '@hsmlab/event-sourcing'
 import type { FaultParam } from './fault-params.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>

@@ -1,9 +1,8 @@
 import { type Either, isRight } from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { groupedCountText, struct } from '@hsmlab/event-sourcing'
-import { visible } from '@hsmlab/user-files'
+import { groupedCountText, struct, visible } from '@hsmlab/base'
 import { Fault, faultKind, type FaultName } from './faults.ts'
-import type { Problem } from './messages.ts'
+import type { Problem } from '../wire/messages.ts'
 
 /** Whether the fault can destroy the content of an HSM, or makes the controller replace it. */
 export const endangersHsm = (name: FaultName): boolean => {

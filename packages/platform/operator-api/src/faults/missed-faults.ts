@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText } from '@hsmlab/base'
 
 /** A fault that hit no call. `text` is its command, and `calls` counts the calls since its injection, by name. */
 const MissedFault = t.strict({

@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { TRANSIENT_CODES } from './aws-fault-facts.ts'
 
 /** Codes that the models leave out, from the "Common Errors" of AWS's API references and from botocore's retry rules. */

@@ -1,4 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
+import { closest } from '@hsmlab/base'
 import { callMatcher } from './iam-names.ts'
 
 /** The error for an action that is not among `actions`, or a pattern that matches none of them. See `callMatcher` for `hasNth`. */

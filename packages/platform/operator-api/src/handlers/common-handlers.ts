@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { MetricSource } from './metric-methods.ts'
-import type { ServiceApi } from './service-api.ts'
-import type { FaultMethods, FaultState, HealthMethods } from './service-methods.ts'
+import type { MetricSource } from '../methods/metric-methods.ts'
+import type { ServiceApi } from '../wire/service-api.ts'
+import type { FaultMethods, FaultState, HealthMethods } from '../methods/service-methods.ts'
 
 /** `apply` replaces the active faults of a service in this process. */
 export const faultHandlers = (apply: (state: FaultState) => void): ServiceApi<FaultMethods> => ({

@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/crypto'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { STATE_EVENT_BYTES_MAX } from './control-methods.ts'
-import type { ServiceApi } from './service-api.ts'
+import { STATE_EVENT_BYTES_MAX } from '../methods/control-methods.ts'
+import type { ServiceApi } from '../wire/service-api.ts'
 import type { LiveState, LogOwner } from './service-handles.ts'
-import type { LogMethods } from './service-methods.ts'
+import type { LogMethods } from '../methods/service-methods.ts'
 
 /** Encoding this many characters of a state takes a few milliseconds. */
 const STATE_SLICE_LENGTH = 100_000

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { EmptySearch } from './empty-searches.ts'
-import { type EarlierRefusals, mergedCauses } from './refusal-causes.ts'
-import type { LatestRefusals, RefusalMethods } from './refusals.ts'
-import type { ServiceApi } from './service-api.ts'
+import type { EmptySearch } from '../calls/empty-searches.ts'
+import { type EarlierRefusals, mergedCauses } from '../calls/refusal-causes.ts'
+import type { LatestRefusals, RefusalMethods } from '../calls/refusals.ts'
+import type { ServiceApi } from '../wire/service-api.ts'
 
 const RESTARTED = 'A service was restarted, so its earlier refusals are unknown.'
 

@@ -1,13 +1,13 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { AlarmMethods } from './alarm-methods.ts'
-import type { AwsCallMethods } from './aws-call-methods.ts'
-import type { ChartMethods, FigureMethods } from './chart-methods.ts'
-import type { LogName, LogOffer } from './control-methods.ts'
-import type { NatsName } from './fault-params.ts'
-import type { LogStatusMethods } from './log-status.ts'
-import type { LocalError } from './messages.ts'
-import type { ServiceApi } from './service-api.ts'
+import type { AlarmMethods } from '../methods/alarm-methods.ts'
+import type { AwsCallMethods } from '../methods/aws-call-methods.ts'
+import type { ChartMethods, FigureMethods } from '../methods/chart-methods.ts'
+import type { LogName, LogOffer } from '../methods/control-methods.ts'
+import type { NatsName } from '../faults/fault-params.ts'
+import type { LogStatusMethods } from '../status/log-status.ts'
+import type { LocalError } from '../wire/messages.ts'
+import type { ServiceApi } from '../wire/service-api.ts'
 import type {
   AuditMethods,
   ControllerMethods,
@@ -16,9 +16,9 @@ import type {
   HsmNodeMethods,
   ProxyMethods,
   RegionMethods,
-} from './service-methods.ts'
-import type { ServiceName } from './service-names.ts'
-import type { VolumeMethods } from './volume-methods.ts'
+} from '../methods/service-methods.ts'
+import type { ServiceName } from '../instance/service-names.ts'
+import type { VolumeMethods } from '../methods/volume-methods.ts'
 
 export type CallResult<A> = Promise<Either<LocalError, A>>
 

@@ -1,12 +1,12 @@
 import * as t from 'io-ts'
-import { CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
-import { ApiStatus } from './instance-status.ts'
-import { type FaultParams, flagParam, numberParam } from './fault-params.ts'
-import { FAULT_MILLIS_MAX } from './faults.ts'
-import { SLOT_PARAM } from './fixture-scopes.ts'
-import { FINDINGS_PARAMS, KEY_HISTORY_PARAMS } from './history-methods.ts'
-import { FROM_PARAM } from './recording-methods.ts'
-import { TEST_NAME_PARAM } from './suite-methods.ts'
+import { CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from '../methods/control-methods.ts'
+import { ApiStatus } from '../status/instance-status.ts'
+import { type FaultParams, flagParam, numberParam } from '../faults/fault-params.ts'
+import { FAULT_MILLIS_MAX } from '../faults/faults.ts'
+import { SLOT_PARAM } from '../methods/fixture-scopes.ts'
+import { FINDINGS_PARAMS, KEY_HISTORY_PARAMS } from '../methods/history-methods.ts'
+import { FROM_PARAM } from '../methods/recording-methods.ts'
+import { TEST_NAME_PARAM } from '../methods/suite-methods.ts'
 
 /** One operation of the operator's HTTP API. */
 export type ApiOperation = Readonly<{

@@ -1,14 +1,14 @@
 import * as t from 'io-ts'
-import { AuditGap } from './audit-repair.ts'
-import { RegionTime } from './control-methods.ts'
-import { ActiveFault, ApiStatus, ClusterStatus, EndedFault, HsmStatus } from './instance-status.ts'
-import type { FaultParams } from './fault-params.ts'
-import { Fault, faultKind, type FaultName, faultNames } from './faults.ts'
+import { AuditGap } from '@hsmlab/protocol'
+import { RegionTime } from '../methods/control-methods.ts'
+import { ActiveFault, ApiStatus, ClusterStatus, EndedFault, HsmStatus } from '../status/instance-status.ts'
+import type { FaultParams } from '../faults/fault-params.ts'
+import { Fault, faultKind, type FaultName, faultNames } from '../faults/faults.ts'
 import { API_OPERATIONS, type ApiOperation, CONFIRM_PARAM, FOR_MILLIS_PARAM } from './http-api.ts'
-import { codecSchema, type JsonSchema, paramSchema } from './json-schema.ts'
-import { endangersHsm, Loss } from './losses.ts'
-import { LocalError } from './messages.ts'
-import { ProgramCall } from './recording-methods.ts'
+import { codecSchema, type JsonSchema, paramSchema } from '../faults/json-schema.ts'
+import { endangersHsm, Loss } from '../faults/losses.ts'
+import { LocalError } from '../wire/messages.ts'
+import { ProgramCall } from '../methods/recording-methods.ts'
 
 /** These codecs become named types in generated clients. */
 const NAMED: Readonly<Record<string, t.Any>> = {

@@ -1,5 +1,5 @@
-import type { ClusterLogins, LoginState } from './control-methods.ts'
-import type { InstanceStatus } from './instance-status.ts'
+import type { ClusterLogins, LoginState } from '../methods/control-methods.ts'
+import type { InstanceStatus } from '../status/instance-status.ts'
 
 /** The users of the ready-made cluster. The manual prints their passwords, and their owner may have changed them. */
 export const PUBLISHED_LOGINS = {

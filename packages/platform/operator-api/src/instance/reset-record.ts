@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /** A time that `Date` can format. */
 const Micros = t.refinement(t.number, (micros) => micros >= 0 && micros <= Number.MAX_SAFE_INTEGER)

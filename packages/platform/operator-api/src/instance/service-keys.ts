@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
 import { AvailabilityZoneCodec } from '@hsmlab/domain'
 
 /** Raw Ed25519 or X25519 keys. */

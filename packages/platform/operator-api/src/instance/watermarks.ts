@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { countText, struct } from '@hsmlab/event-sourcing'
+import { countText, struct } from '@hsmlab/base'
 
 /**
  * The state of the logs in a data folder. `run` identifies one start of a process on that folder. `step` increases with each start

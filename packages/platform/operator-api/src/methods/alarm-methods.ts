@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { oneOf } from '@hsmlab/event-sourcing'
+import { oneOf } from '@hsmlab/base'
 
 const AlarmState = oneOf('OK', 'ALARM', 'INSUFFICIENT_DATA')
 

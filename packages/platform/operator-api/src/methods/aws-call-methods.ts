@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /** The `userAgent` of the calls that hsmlab sends to its own AWS endpoint. */
 export const OWN_USER_AGENT = 'hsmlab'

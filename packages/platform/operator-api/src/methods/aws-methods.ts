@@ -1,7 +1,8 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { AvailabilityZoneCodec, ClusterIdCodec } from '@hsmlab/domain'
-import { Cause, struct } from '@hsmlab/event-sourcing'
-import { LogProblem } from './log-status.ts'
+import { Cause } from '@hsmlab/event-sourcing'
+import { LogProblem } from '../status/log-status.ts'
 
 const AccountRegion = t.strict({ account: t.string, region: t.string })
 

@@ -1,6 +1,6 @@
 import type { ControlMethods } from './control-methods.ts'
-import { numberParam } from './fault-params.ts'
-import type { ResultOf } from './method.ts'
+import { numberParam } from '../faults/fault-params.ts'
+import type { ResultOf } from '../wire/method.ts'
 
 const SLOTS_MAX = 1000
 

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
-import { numberParam, textParam } from './fault-params.ts'
-import { LOSS_METHODS } from './losses.ts'
+import { struct } from '@hsmlab/base'
+import { numberParam, textParam } from '../faults/fault-params.ts'
+import { LOSS_METHODS } from '../faults/losses.ts'
 
 const moment = (summary: string) =>
   numberParam('MICROS', `${summary}, in microseconds of the Region's time`, 0, Number.MAX_SAFE_INTEGER)

@@ -1,8 +1,8 @@
 import * as t from 'io-ts'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
-import { Watermark, FolderReport, HostLoss } from './watermarks.ts'
-import { LocalError } from './messages.ts'
-import { NatsAccess } from './nats-access.ts'
+import { Base64Codec, struct } from '@hsmlab/base'
+import { Watermark, FolderReport, HostLoss } from '../instance/watermarks.ts'
+import { LocalError } from '../wire/messages.ts'
+import { NatsAccess } from '../instance/nats-access.ts'
 
 const Nothing = t.strict({})
 const Root = t.strict({ certificate: t.string, privateKey: t.string })

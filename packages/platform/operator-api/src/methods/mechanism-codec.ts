@@ -1,9 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/base'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { byteReader, byteWriter } from '../session/bytes.ts'
-import { readParameter, writeParameter } from '../session/mechanism-parameter.ts'
+import { byteReader, byteWriter, readParameter, writeParameter } from '@hsmlab/protocol'
 
 const read = (bytes: Uint8Array): Mechanism | undefined => {
   const reader = byteReader(bytes)

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /** One Prometheus sample. A histogram has one sample for each `le`, plus its `sum` and `count`. */
 export const MetricSample = struct(

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
-import type { ServiceApi } from './service-api.ts'
+import { struct } from '@hsmlab/base'
+import type { ServiceApi } from '../wire/service-api.ts'
 
 const Nothing = t.strict({})
 

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
+import { Base64Codec } from '@hsmlab/base'
 import { AdminService, KeyService, QuorumService } from '@hsmlab/domain/hsm'
-import { Base64Codec } from '@hsmlab/event-sourcing'
-import { ApprovalSignature } from '../session/quorum-bodies.ts'
+import { ApprovalSignature } from '@hsmlab/protocol'
 import { Cluster, inconsistent, Nothing, params } from './cluster-params.ts'
 
 const agreedNumber = t.union([t.number, inconsistent])

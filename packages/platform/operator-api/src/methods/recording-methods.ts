@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
-import { numberParam } from './fault-params.ts'
-import { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
-import type { ServiceApi } from './service-api.ts'
+import { struct } from '@hsmlab/base'
+import { numberParam } from '../faults/fault-params.ts'
+import { LOCAL_LINE_SIZE_MAX } from '../wire/line-reader.ts'
+import type { ServiceApi } from '../wire/service-api.ts'
 
 /** Calls in one answer of `recordedCalls`. */
 const RECORDED_PAGE_MAX = 500

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AuditReader } from './audit-reader.ts'
-import type { LocalClient } from './local-client.ts'
+import type { LocalClient } from '../wire/local-client.ts'
 import type { AuditReaderMethods } from './service-methods.ts'
 
 /** Reads the audit log of a sink in another process. */

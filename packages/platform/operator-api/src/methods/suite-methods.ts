@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
-import { textParam } from './fault-params.ts'
-import { MissedFaults } from './missed-faults.ts'
+import { textParam } from '../faults/fault-params.ts'
+import { MissedFaults } from '../faults/missed-faults.ts'
 
 const NAME_LENGTH_MAX = 500
 

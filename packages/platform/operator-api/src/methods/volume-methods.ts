@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
 
 const Place = t.strict({ volumeId: t.string, offset: t.number })
 

@@ -1,5 +1,5 @@
-import type { Metric } from './metric-methods.ts'
-import { type DiskUsage, isDiskLow } from './warnings.ts'
+import type { Metric } from '../methods/metric-methods.ts'
+import { type DiskUsage, isDiskLow } from '../status/warnings.ts'
 
 /** The metrics of a data folder. `service` is set if the folder is that service's own. An unmeasured value has no sample. */
 export const diskMetrics = (disk: DiskUsage, service?: string): ReadonlyArray<Metric> => {

@@ -1,4 +1,4 @@
-import type { Metric } from './metric-methods.ts'
+import type { Metric } from '../methods/metric-methods.ts'
 
 /** One metric for each name, with the samples of all sources. Metrics without samples are left out. */
 export const mergedMetrics = (metrics: ReadonlyArray<Metric>): ReadonlyArray<Metric> => {

@@ -1,4 +1,4 @@
-import type { MetricSource } from './metric-methods.ts'
+import type { MetricSource } from '../methods/metric-methods.ts'
 import { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
 
 type RequestHead = Readonly<{ method: string; path: string }>

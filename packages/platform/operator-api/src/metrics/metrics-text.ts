@@ -1,5 +1,5 @@
 import { mergedMetrics } from './merged-metrics.ts'
-import type { Metric, MetricSample } from './metric-methods.ts'
+import type { Metric, MetricSample } from '../methods/metric-methods.ts'
 
 /** "Text-based format" of Prometheus, version 0.0.4. */
 export const METRICS_CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8'

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { struct } from '@hsmlab/event-sourcing'
 import { NatsConnection } from './observation.ts'
 import { OpenFiles } from './open-files.ts'
 import { DiskUsage } from './warnings.ts'

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import type { HsmDescription } from '../control/commands.ts'
+import type { HsmDescription } from '@hsmlab/protocol'
 
 /** `hsmIds`: the HSMs that have locked the user, because each counts wrong passwords by itself. `fix`: how to get the user back. */
 export const LockedUser = t.strict({

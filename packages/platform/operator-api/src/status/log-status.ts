@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /**
  * Records of AWS calls that CloudTrail has lost. Timestamps are microseconds on the Region's clock: the loss was detected at `atMicros`,

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { struct } from '@hsmlab/event-sourcing'
-import { FailedComponent } from './call-needs.ts'
+import { FailedComponent } from '../calls/call-needs.ts'
 
 /** Whether a new process of a program would be admitted, and could use its keys. `unknown`: that could not be checked. */
 /** `component` is that of a `Refusal`. */

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
-import { struct } from '@hsmlab/event-sourcing'
-import { HsmDescription } from '../control/commands.ts'
+import { HsmDescription } from '@hsmlab/protocol'
 import { OpenFiles } from './open-files.ts'
 import { DiskUsage } from './warnings.ts'
 

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { LOCAL_ERROR } from './messages.ts'
+import { LOCAL_ERROR } from '../wire/messages.ts'
 
 /** The open files of a process, which include its connections. `isExhausted`: the process could not open a file to count them. */
 export const OpenFiles = t.union([

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/base'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import { struct } from '@hsmlab/event-sourcing'
 import { ProxyProgram } from './named-programs.ts'
 
 const BINS_PER_DOUBLING = 4

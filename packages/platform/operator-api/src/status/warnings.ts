@@ -1,7 +1,12 @@
 import * as t from 'io-ts'
-import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { HsmDescription } from '../control/commands.ts'
-import { backupTooLargeText, DELETED_KEYS_HINT, replaceHsmHint, limitSharesOf } from '../control/lifetime-limits.ts'
+import { groupedCountText } from '@hsmlab/base'
+import {
+  backupTooLargeText,
+  DELETED_KEYS_HINT,
+  type HsmDescription,
+  limitSharesOf,
+  replaceHsmHint,
+} from '@hsmlab/protocol'
 import { fileReserveOf, isOutOfFiles, OPEN_FILES_FIX, type OpenFiles } from './open-files.ts'
 
 /** The size of a data folder, and the free and total bytes and inodes of its file system. A value that could not be measured is missing. */

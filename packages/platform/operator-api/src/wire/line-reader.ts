@@ -1,4 +1,4 @@
-import { joinBytes, utf8Text } from '@hsmlab/event-sourcing'
+import { joinBytes, utf8Text } from '@hsmlab/base'
 
 /** The maximum line length in bytes, without the terminator. Longer responses are streamed as events. */
 export const LOCAL_LINE_SIZE_MAX = 1 << 20

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { parseJson } from '@hsmlab/base'
 import type { LocalConnection, LocalPeer } from './connection.ts'
 import { lineReader } from './line-reader.ts'
 import { LOCAL_ERROR, type LocalError, LocalRequest } from './messages.ts'

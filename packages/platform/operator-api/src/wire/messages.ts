@@ -1,6 +1,6 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { struct } from '@hsmlab/base'
 
 /** Counts up from 1 on each connection. Replies and events carry the id of their request. */
 const RequestId = t.refinement(t.number, (id) => Number.isSafeInteger(id) && id >= 0, 'RequestId')

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { joinBytes } from '@hsmlab/event-sourcing'
+import { joinBytes } from '@hsmlab/base'
 import type { ByteFiles } from '../byte-files.ts'
 import type { StoreFailure } from '../key-value-store.ts'
 

@@ -1,4 +1,4 @@
-import { invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
 import type { Clock } from '../clock.ts'
 
 /** A clock that advances only on request. */

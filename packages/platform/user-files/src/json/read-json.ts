@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser'
-import { type Json, unlessThrown } from '@hsmlab/event-sourcing'
+import { type Json, unlessThrown } from '@hsmlab/base'
 import { oddCharacterIn, withPlainJsonSpaces } from '../odd-characters.ts'
 import { type FileProblem, lineOf } from '../problem.ts'
 

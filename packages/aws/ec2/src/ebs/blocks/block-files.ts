@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { invariant, toBase64 } from '@hsmlab/event-sourcing'
+import { invariant, toBase64 } from '@hsmlab/base'
 import { type FilesInUse, filesInUse } from '@hsmlab/event-store'
 import type { ByteFiles, HasByteFiles, HasCryptoEngine, HasDiskCipher, StoreFailure } from '@hsmlab/ports'
 import type { Block } from '../state/events.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/base'
 import type { Primitives } from '@hsmlab/crypto'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { type FileState, type NamedFile, sealedSecrets, stateAfter } from '@hsmlab/event-store'
 import type { HasByteFiles, HasRandom } from '@hsmlab/ports'
 import { nameOf, SECRETS } from '../keys/host-keys.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken, type Listing, type Page, pageOf } from '@hsmlab/aws-kit'
-import { DAY_MICROS, toBase64 } from '@hsmlab/event-sourcing'
+import { DAY_MICROS, toBase64 } from '@hsmlab/base'
 import { askAbout } from '../asks.ts'
 import { BLOCK_BYTES } from '../blocks/block-files.ts'
 import { type Ebs, settled } from '../ebs.ts'

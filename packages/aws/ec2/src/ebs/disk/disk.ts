@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { awsCommand } from '@hsmlab/user-files'
+import { awsCommand } from '@hsmlab/base'
 import { BLOCK_BYTES, BLOCKS_PER_GIB } from '../blocks/block-files.ts'
 import { change, decided, type Ebs } from '../ebs.ts'
 import { filesFailed, incorrectState, invalid } from '../refusals.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, refuse } from '@hsmlab/aws-front'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, toBase64 } from '@hsmlab/base'
 import { askAbout, withNetworkAsks } from '../asks.ts'
 import { decided, type Ebs, type In, type Network, type Out, type Rows, settled } from '../ebs.ts'
 import { invalid } from '../refusals.ts'

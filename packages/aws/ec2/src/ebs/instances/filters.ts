@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import type { FilterValues } from '../../network/filters.ts'
 import type { Ebs } from '../ebs.ts'
 import { interfaceIdOf } from '../state/indexes.ts'

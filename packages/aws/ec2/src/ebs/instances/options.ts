@@ -1,4 +1,4 @@
-import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { isObject, parseJson } from '@hsmlab/base'
 import type * as aws from '../../model.ts'
 import type { Instance } from '../state/state.ts'
 

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 /** Volumes, snapshots and instances have the ids of the EC2 API. Timestamps are microseconds of the Region's time, and sizes are in GiB. */
 

@@ -1,6 +1,6 @@
 import { refuse } from '@hsmlab/aws-front'
 import * as E from 'fp-ts/lib/Either.js'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import { type Collection, selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import { tagsFault } from '../../network/tagging.ts'

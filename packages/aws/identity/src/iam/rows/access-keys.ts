@@ -1,5 +1,5 @@
 import { keyIdOf, numberOf, type Refusal } from '@hsmlab/aws-front'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64 } from '@hsmlab/base'
 import { invalidInput, noSuchEntity, overQuota } from '../refusals.ts'
 import { answer, changeOperation, done, eventOf, on, paginate, type Rows, type CallContext, targetIn } from '../row.ts'
 import type { Entity } from '../state/state.ts'

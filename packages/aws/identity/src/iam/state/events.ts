@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec } from '@hsmlab/base'
+import { type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 /**
  * Every event names the entity that it changes. A managed policy is referred to as `ACCOUNT/NAME`, and AWS managed policies have the

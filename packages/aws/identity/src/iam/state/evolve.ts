@@ -1,4 +1,5 @@
-import { type Fact, invariant } from '@hsmlab/event-sourcing'
+import { invariant } from '@hsmlab/base'
+import type { Fact } from '@hsmlab/event-sourcing'
 import type { IamEvent } from './events.ts'
 import { type Entity, type IamState, isSameName, nameOf, newEntity, scopeKeyOf } from './state.ts'
 

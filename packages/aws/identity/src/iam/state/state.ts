@@ -1,5 +1,5 @@
+import type { Base64 } from '@hsmlab/base'
 import type { Tag } from '@hsmlab/domain/cluster'
-import type { Base64 } from '@hsmlab/event-sourcing'
 import type { IamEventOf, Kind } from './events.ts'
 
 export type EntityName = Readonly<{ account: string; kind: Kind; name: string }>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { CKM, CKZ, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CryptoEngine, KeyMaterial } from '../../engine.ts'
 import { HASHES, type HashName } from '../../hashes.ts'

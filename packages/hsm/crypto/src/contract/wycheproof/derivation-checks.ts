@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { CKD, CKM } from '@hsmlab/pkcs11'
 import { bytesToNumber, withoutLeadingZeros } from '../../bytes.ts'
 import { CURVES } from '../../curves.ts'

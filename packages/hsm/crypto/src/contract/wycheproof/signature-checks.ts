@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/event-sourcing'
+import { equalBytes } from '@hsmlab/base'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { withoutLeadingZeros } from '../../bytes.ts'
 import { CURVES } from '../../curves.ts'

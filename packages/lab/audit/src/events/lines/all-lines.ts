@@ -1,6 +1,6 @@
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
-import { OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import { identityOf } from '../../logs/log-identity.ts'
 import { isOfHsms } from '../../logs/log-names.ts'
 import { AWS_CALL_LINES, KEY_USE_LINES } from './call-lines.ts'

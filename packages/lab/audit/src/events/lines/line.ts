@@ -3,11 +3,11 @@
  * that may be printed. A table that lacks a type, or names a member with bytes in it, does not compile.
  */
 
+import { type Base64, isObject, isoTime } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
-import { type Base64, isObject, isoTime } from '@hsmlab/event-sourcing'
+import { programName } from '@hsmlab/operator-api'
 import type { ProgramIdentity } from '@hsmlab/ports'
-import { programName } from '@hsmlab/protocol/local'
 
 /** The handle of an HSM's key, or the ARN of a KMS key. */
 export type KeyId = number | string

@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { isoTime } from '@hsmlab/base'
 import { type OperatorEvent, operatorEventText } from '@hsmlab/operator/journal'
 import { type Description, type LineContext, lineTable } from './line.ts'
 
