@@ -136,7 +136,7 @@ test('every test that a page names exists', (t) => {
 
 test("the manual shows no path of hsmlab's own tests", (t) => {
   const shown = pages
-    .filter((page) => page.startsWith('docs/'))
+    .filter((page) => page.startsWith('docs/') && !/internals\/(extending|style|testing)/.test(page))
     .flatMap(
       (page) =>
         proseOf(page)
@@ -156,6 +156,10 @@ test('the README above a package links to it', (t) => {
     packages.filter((folder) => !isLinked(folder)),
     [],
   )
+})
+
+test('CONTRIBUTING.md is short', (t) => {
+  t.true(read('CONTRIBUTING.md').split(/\s+/).length < 1500, 'move the details to docs/internals')
 })
 
 test('the index of tests names every folder', (t) => {

@@ -12,5 +12,9 @@ test('the API models have every operation, member and protocol of the newest AWS
     return differencesFrom(model, theirs).map((difference) => `${model.serviceId}: ${difference}`)
   })
   const all = [...newProtocolsIn(sdk), ...differences]
-  t.is(all.length, 0, `AWS has changed its APIs. See "Refresh the API models" in CONTRIBUTING.md.\n${all.join('\n')}`)
+  t.is(
+    all.length,
+    0,
+    `AWS has changed its APIs. See "Refresh the API models" in docs/internals/extending.md.\n${all.join('\n')}`,
+  )
 })
