@@ -47,7 +47,7 @@ const mutants = candidates.slice(0, Number(values.count)).map((mutant, id) => ({
 console.error(`Drew ${mutants.length} of ${candidates.length} bugs in ${files.length} files.`)
 
 const folder = mkdtempDisposableSync(join(tmpdir(), 'hsmlab-mutants-'))
-process.on('exit', folder.remove).on('SIGINT', () => exit(130, 'Interrupted.'))
+process.on('exit', () => folder.remove()).on('SIGINT', () => exit(130, 'Interrupted.'))
 const HSMLAB_MUTANTS = join(folder.path, 'sources.json')
 const switched = [...Map.groupBy(mutants, ({ file }) => file)].map(([file, own]) => [
   pathToFileURL(file),

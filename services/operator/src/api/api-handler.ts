@@ -76,9 +76,7 @@ const readGiven = async (
   if (body !== undefined) {
     const { body: bytes } = await readWhole(incoming, BODY_SIZE_MAX)
     const value = bytes.length > BODY_SIZE_MAX ? undefined : parseJson(utf8Text(bytes))
-    return isObject(value)
-      ? E.right(value as RequestValues)
-      : invalid(`Send one JSON object of at most ${BODY_SIZE_MAX} bytes.`)
+    return isObject(value) ? E.right(value) : invalid(`Send one JSON object of at most ${BODY_SIZE_MAX} bytes.`)
   }
   if (query === undefined) return E.right({})
   const values: Array<readonly [string, unknown]> = []
