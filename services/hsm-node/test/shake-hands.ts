@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, type CryptoEngine, handshake } from '@hsmlab/crypto'
 import { type Bus, subject } from '@hsmlab/ports'
@@ -57,7 +56,7 @@ const framed = (bus: Bus, hsm: HsmPlace, proxyId: Uint8Array, header: Uint8Array
   const frameSizes: number[] = []
   const beats: Uint8Array[] = []
   let nextId = 1
-  const close = bus.listen(subject(subjects.proxyFrames(bytesToHex(proxyId), hsm.availabilityZone)), (frame) => {
+  const close = bus.listen(subject(subjects.proxyFrames(proxyId.toHex(), hsm.availabilityZone)), (frame) => {
     const plaintext = cipher.open(frame.subarray(CHANNEL_ID_SIZE), header)
     const replies = plaintext === undefined ? undefined : decodeReplies(plaintext)
     if (replies === undefined) return

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { fromBase64 } from '@hsmlab/base'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import {
@@ -51,7 +50,7 @@ const hsmStatus = (
   const seen = { ...summary, chaos, ...(traffic && { traffic }) } as const
   if (description === undefined) return seen
   const { position, keys, digest, served, sessionKeys } = description
-  const own = { position, keys, lag: lagOf(description, all), digest: bytesToHex(fromBase64(digest)) }
+  const own = { position, keys, lag: lagOf(description, all), digest: fromBase64(digest).toHex() }
   return { ...seen, ...own, ...(served !== undefined && { served }), ...(sessionKeys !== undefined && { sessionKeys }) }
 }
 

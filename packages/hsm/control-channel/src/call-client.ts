@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+import { concatBytes } from '@noble/hashes/utils.js'
 import { utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
 import { LOCAL_ERROR, type LocalClient, localClient, type LocalError, type LocalMethods } from '@hsmlab/operator-api'
@@ -91,7 +91,7 @@ export const callClient = <Methods extends LocalMethods>(
     return {
       id: reply.slice(0, ID_SIZE),
       cipher: channel({ engine, bus }, result),
-      epoch: bytesToHex(epoch),
+      epoch: epoch.toHex(),
       answeredAt: clock.monotonicMillis(),
     }
   }

@@ -1,4 +1,4 @@
-import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+import { concatBytes } from '@noble/hashes/utils.js'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
 import type { LocalConnection, LocalPeer } from '@hsmlab/operator-api'
 import {
@@ -84,13 +84,13 @@ export const serveCalls = (
     const callerId = shake.read(message)
     if (callerId === undefined) return dropped(DROPPED)
     makeRoom()
-    const caller = callers.get(bytesToHex(callerId)) ?? { epoch: random.bytes(ID_SIZE), calls: new Map(), settled: 0 }
+    const caller = callers.get(callerId.toHex()) ?? { epoch: random.bytes(ID_SIZE), calls: new Map(), settled: 0 }
     const reply = shake.write(caller.epoch)
     const result = shake.result()
     if (reply === undefined || result === undefined) return dropped(DROPPED)
     const id = random.bytes(ID_SIZE)
-    callers.set(bytesToHex(callerId), caller)
-    channels.set(bytesToHex(id), { caller, cipher: channel({ engine, bus }, result), isProven: false })
+    callers.set(callerId.toHex(), caller)
+    channels.set(id.toHex(), { caller, cipher: channel({ engine, bus }, result), isProven: false })
     return concatBytes(id, reply)
   }
 
@@ -101,7 +101,7 @@ export const serveCalls = (
   }
 
   const answer = async (message: Uint8Array): Promise<Uint8Array> => {
-    const id = bytesToHex(message.subarray(0, ID_SIZE))
+    const id = message.subarray(0, ID_SIZE).toHex()
     const from = channels.get(id)
     if (from === undefined) return dropped(CHANNEL_UNKNOWN)
     const frame = decodeCallFrame(from.cipher.open(message.subarray(ID_SIZE)))

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { canonicalJson, parseJsonBytes, type Tagged, utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
 import { CKR } from '@hsmlab/pkcs11'
@@ -106,7 +105,7 @@ export const controlClient = (
       retired: false,
       unsubscribe: () => undefined,
     }
-    const own = subject(subjects.controllerFrames(bytesToHex(controllerId), availabilityZone))
+    const own = subject(subjects.controllerFrames(controllerId.toHex(), availabilityZone))
     if (closed) return undefined
     open.unsubscribe = bus.listen(own, (frame) => receive(open, frame))
     channels.add(open)

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/base'
 import { type Channel, channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
 import { CKR } from '@hsmlab/pkcs11'
@@ -130,9 +129,9 @@ export const serveControl = (
     const keys = shake.result()
     if (reply === undefined || keys === undefined) return NOTHING
     const header = random.bytes(CHANNEL_ID_SIZE)
-    const replyTo = subject(subjects.controllerFrames(bytesToHex(controllerId), options.availabilityZone))
+    const replyTo = subject(subjects.controllerFrames(controllerId.toHex(), options.availabilityZone))
     makeRoom()
-    channels.set(bytesToHex(header), { header, replyTo, cipher: channel({ engine, bus }, keys), proven: false })
+    channels.set(header.toHex(), { header, replyTo, cipher: channel({ engine, bus }, keys), proven: false })
     return Uint8Array.of(...header, ...reply)
   }
 
@@ -156,7 +155,7 @@ export const serveControl = (
 
   const receive = (frame: Uint8Array): void => {
     const header = frame.subarray(0, CHANNEL_ID_SIZE)
-    const id = bytesToHex(header)
+    const id = header.toHex()
     const from = channels.get(id)
     const plaintext = from?.cipher.open(frame.subarray(CHANNEL_ID_SIZE), header)
     const requests = plaintext === undefined ? undefined : decodeRequests(plaintext)

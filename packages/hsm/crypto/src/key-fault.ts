@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { bitLength, bytesToNumber } from './bytes.ts'
 import { CURVES } from './curves.ts'
 import { DER, readDer } from './der/der.ts'
@@ -87,7 +86,7 @@ export const curveFault = (parameters: Uint8Array): string => {
   const known = `an HSM knows ${CURVE_NAMES.join(', ')}`
   const named = readDer(parameters)
   if (named?.tag !== DER.oid) return `The key writes its curve out instead of naming it; ${known}.`
-  return `The key is on the curve ${OTHER_CURVES.get(bytesToHex(named.content)) ?? dotted(named.content)}; ${known}.`
+  return `The key is on the curve ${OTHER_CURVES.get(named.content.toHex()) ?? dotted(named.content)}; ${known}.`
 }
 
 const pointFault = (curve: CurveName, point: Uint8Array): string => {
@@ -112,7 +111,7 @@ export const keyFault = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): str
       ? 'The value is no private key in the form of PKCS #8.'
       : 'The value is no public key in the form of a SubjectPublicKeyInfo.'
   }
-  const [type, name] = ALGORITHMS.get(bytesToHex(algorithm.content)) ?? [undefined, dotted(algorithm.content)]
+  const [type, name] = ALGORITHMS.get(algorithm.content.toHex()) ?? [undefined, dotted(algorithm.content)]
   if (type !== keyType) return `The key is of type ${name}, and ${TYPE_NAMES[keyType] ?? 'another one'} is wanted.`
   if (keyType === 'CKK_RSA') return rsaProblemText(isPrivate ? rsaParts(bytes) : rsaPublicParts(bytes))
   if (name !== 'elliptic curve') return `The ${name} key is damaged.`

@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { fc, testProp } from '@fast-check/ava'
 import {
   bitLength,
@@ -13,7 +12,7 @@ import {
 const bytes = fc.uint8Array({ maxLength: 70, size: 'max' })
 
 testProp('bytes decode to the same number as their hexadecimal form', [bytes], (t, some) => {
-  t.is(bytesToNumber(some), BigInt(`0x0${bytesToHex(some)}`))
+  t.is(bytesToNumber(some), BigInt(`0x0${some.toHex()}`))
 })
 
 testProp(

@@ -1,20 +1,19 @@
 import { createCipheriv, createHash, generateKeyPairSync } from 'node:crypto'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import test from 'ava'
 import { checkValue } from '../src/index.ts'
 
 /** FIPS 197-style known answer: AES-128 and AES-256 of a zero block under a zero key (NIST AESAVS, VarKey family). */
 test('the check value of an AES key is the start of an encrypted zero block', (t) => {
   const of = (length: number) => checkValue({ _tag: 'secret', keyType: 'CKK_AES', value: new Uint8Array(length) })
-  t.is(bytesToHex(of(16)!), '66e94b')
-  t.is(bytesToHex(of(32)!), 'dc95c0')
+  t.is(of(16)!.toHex(), '66e94b')
+  t.is(of(32)!.toHex(), 'dc95c0')
 })
 
 test('the check value of a 3DES key is the start of an encrypted zero block', (t) => {
   const value = Uint8Array.from({ length: 24 }, (_, i) => 7 * i)
   const cipher = createCipheriv('des-ede3-ecb', value, null)
   t.is(
-    bytesToHex(checkValue({ _tag: 'secret', keyType: 'CKK_DES3', value })!),
+    checkValue({ _tag: 'secret', keyType: 'CKK_DES3', value })!.toHex(),
     cipher.update(new Uint8Array(8), undefined, 'hex').slice(0, 6),
   )
 })
@@ -43,20 +42,20 @@ const PRINTED_RSA = {
 
 test('the key pairs in the User Guide have the check values that it prints', (t) => {
   for (const [printed, point] of Object.entries(PRINTED_P224)) {
-    t.is(bytesToHex(checkValue({ _tag: 'ec-public', curve: 'secp224r1', point: hexToBytes(point) })!), printed)
+    t.is(checkValue({ _tag: 'ec-public', curve: 'secp224r1', point: Uint8Array.fromHex(point) })!.toHex(), printed)
   }
-  const publicKey = hexToBytes('c31f8a3695f571dda1658bc98e0591ab088c1a657b3199dd50c3956046ebbe75')
-  t.is(bytesToHex(checkValue({ _tag: 'ed25519-public', publicKey })!), '4cb1b1')
+  const publicKey = Uint8Array.fromHex('c31f8a3695f571dda1658bc98e0591ab088c1a657b3199dd50c3956046ebbe75')
+  t.is(checkValue({ _tag: 'ed25519-public', publicKey })!.toHex(), '4cb1b1')
   const publicExponent = Uint8Array.of(1, 0, 1)
   for (const [printed, modulus] of Object.entries(PRINTED_RSA)) {
-    t.is(bytesToHex(checkValue({ _tag: 'rsa-public', modulus: hexToBytes(modulus), publicExponent })!), printed)
+    t.is(checkValue({ _tag: 'rsa-public', modulus: Uint8Array.fromHex(modulus), publicExponent })!.toHex(), printed)
   }
 })
 
 test('the check value of an Ed25519 key is the start of SHA-1 of its SubjectPublicKeyInfo', (t) => {
   const spki = generateKeyPairSync('ed25519').publicKey.export({ type: 'spki', format: 'der' })
   t.is(
-    bytesToHex(checkValue({ _tag: 'ed25519-public', publicKey: spki.subarray(-32) })!),
+    checkValue({ _tag: 'ed25519-public', publicKey: spki.subarray(-32) })!.toHex(),
     createHash('sha1').update(spki).digest('hex').slice(0, 6),
   )
 })

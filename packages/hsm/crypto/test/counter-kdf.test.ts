@@ -1,4 +1,4 @@
-import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
+import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 import test from 'ava'
 import { counterKdf, counterKdfOf } from '../src/counter-kdf.ts'
 import { nobleEngine } from '../src/noble/index.ts'
@@ -23,13 +23,21 @@ test('the counter KDF matches the NIST vectors', (t) => {
     },
   ]
   for (const { key, fixedInput, output } of vectors) {
-    t.is(bytesToHex(counterKdfOf(engine, hexToBytes(key), hexToBytes(fixedInput), output.length / 2)), output)
+    t.is(
+      counterKdfOf(engine, Uint8Array.fromHex(key), Uint8Array.fromHex(fixedInput), output.length / 2).toHex(),
+      output,
+    )
   }
 })
 
 test('the fixed input consists of label, context and length', (t) => {
   const key = new Uint8Array(32).fill(1)
-  const fixedInput = concatBytes(utf8ToBytes('label'), Uint8Array.of(0), utf8ToBytes('context'), hexToBytes('00000180'))
+  const fixedInput = concatBytes(
+    utf8ToBytes('label'),
+    Uint8Array.of(0),
+    utf8ToBytes('context'),
+    Uint8Array.fromHex('00000180'),
+  )
   const expected = counterKdfOf(engine, key, fixedInput, 48)
   t.deepEqual(counterKdf(engine, key, utf8ToBytes('label'), utf8ToBytes('context'), 48), expected)
 })

@@ -1,9 +1,8 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import test from 'ava'
 import { encodeKeyMaterial } from '../src/index.ts'
 
 test('key material is encoded exactly as in released versions', (t) => {
-  const hex = (...args: Parameters<typeof encodeKeyMaterial>): string => bytesToHex(encodeKeyMaterial(...args))
+  const hex = (...args: Parameters<typeof encodeKeyMaterial>): string => encodeKeyMaterial(...args).toHex()
   const two = Uint8Array.of(1, 2)
   t.is(hex({ _tag: 'secret', keyType: 'CKK_AES', value: two }), '00000000020102')
   t.is(hex({ _tag: 'secret', keyType: 'CKK_GENERIC_SECRET', value: two }), '01000000020102')

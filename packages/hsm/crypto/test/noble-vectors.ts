@@ -1,5 +1,4 @@
 import type { TestFn } from 'ava'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import * as E from 'fp-ts/lib/Either.js'
 import { wycheproofContract, type WycheproofShare } from '../src/contract/index.ts'
@@ -58,11 +57,11 @@ export const nobleVectorTests = (test: TestFn, share: WycheproofShare): void => 
       for (const { privateSeed, tests } of file.testGroups) {
         for (const { tcId, result, flags, msg, ctx = '', mu, sig } of tests) {
           if (result !== 'valid' || flags?.includes('Randomized') || tcId % oneIn !== from) continue
-          const key = engine.open({ _tag: 'ml-dsa-private', parameterSet, seed: hexToBytes(privateSeed ?? '') })
+          const key = engine.open({ _tag: 'ml-dsa-private', parameterSet, seed: Uint8Array.fromHex(privateSeed ?? '') })
           if (E.isLeft(key)) throw new Error(`${tcId}: no key`)
           const sign = async (type: number, input: string) => {
-            const signature = await engine.sign(key.right, { type, parameter: NO_PARAMETER }, hexToBytes(input))
-            return E.isRight(signature) ? bytesToHex(signature.right) : signature.left._tag
+            const signature = await engine.sign(key.right, { type, parameter: NO_PARAMETER }, Uint8Array.fromHex(input))
+            return E.isRight(signature) ? signature.right.toHex() : signature.left._tag
           }
           if (msg !== undefined && ctx === '') t.is(await sign(CKM.CKM_CLOUDHSM_ML_DSA, msg), sig ?? '', `${tcId}`)
           if (mu !== undefined) t.is(await sign(CKM.CKM_CLOUDHSM_EXT_MU_ML_DSA, mu), sig ?? '', `${tcId}, µ`)

@@ -1,4 +1,3 @@
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import test from 'ava'
 import { x963Kdf } from '../src/x963-kdf.ts'
@@ -20,6 +19,6 @@ const VECTORS = [
 test('the ANSI X9.63 KDF matches the NIST vectors', (t) => {
   const hasher = { bytes: 32, hash: (message: Uint8Array) => sha256(message) }
   for (const { secret, sharedInfo, key } of VECTORS) {
-    t.is(bytesToHex(x963Kdf(hasher, hexToBytes(secret), hexToBytes(sharedInfo), key.length / 2)), key)
+    t.is(x963Kdf(hasher, Uint8Array.fromHex(secret), Uint8Array.fromHex(sharedInfo), key.length / 2).toHex(), key)
   }
 })

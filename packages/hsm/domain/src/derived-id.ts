@@ -1,8 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { utf8Bytes } from '@hsmlab/base'
 
-export const hexDigest = (text: string): string => bytesToHex(sha256(utf8Bytes(text)))
+export const hexDigest = (text: string): string => sha256(utf8Bytes(text)).toHex()
 
 /** The number of hex digits in an EC2 id. */
 const EC2_ID_LENGTH = 17

@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { type Bus, sleep, type Subject } from '@hsmlab/ports'
@@ -26,7 +25,7 @@ export type PlacedBus = Readonly<{
 const framesAfter = (to: Subject, request: Uint8Array): string | undefined => {
   const [kind, zone = '', , what] = to.split('.')
   if (kind !== 'hsm' || what !== 'handshake') return undefined
-  return subjects.proxyFrames(bytesToHex(request.subarray(0, PROXY_ID_SIZE)), zone)
+  return subjects.proxyFrames(request.subarray(0, PROXY_ID_SIZE).toHex(), zone)
 }
 
 /**

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { Base64Codec, equalBytes, fromBase64, joinBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Sha256 } from './merkle-tree.ts'
 
@@ -33,7 +32,7 @@ const isKeyName = (name: string): boolean => /^[^\s+]+$/u.test(name)
 
 /** The public form of a key: `<name>+<key id>+<type and key>` ("verifier key" in Go's package note). */
 export const verifierKey = (sha256: Sha256, key: NoteKey): string => {
-  const id = bytesToHex(keyIdOf(sha256, key))
+  const id = keyIdOf(sha256, key).toHex()
   return `${key.name}+${id}+${toBase64(joinBytes([Uint8Array.of(ED25519), key.publicKey]))}`
 }
 

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Tagged, toBase64, utf8Bytes } from '@hsmlab/base'
 import { encodeHsmFact, type HsmEvent, type HsmIdentity, type HsmProvisioned } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
@@ -118,7 +117,7 @@ const sealerOf = (env: HsmEnv, { sealingKey }: DeviceKeys): Sealer =>
 const provisioned = (env: HsmEnv, sealer: Sealer, request: ControlRequestOf<'provisionHsm'>): HsmProvisioned => {
   const identityKey = env.engine.ed25519.generate()
   const staticKey = env.engine.x25519.generate()
-  const serialNumber = bytesToHex(env.random.bytes(SERIAL_NUMBER_SIZE))
+  const serialNumber = env.random.bytes(SERIAL_NUMBER_SIZE).toHex()
   return {
     type: 'HsmProvisioned',
     hsmId: request.hsmId,
@@ -143,7 +142,7 @@ const initialized = async (env: HsmEnv, sealer: Sealer): Promise<HsmEvent> => {
   const clusterKeyBytes = encodeClusterKey(clusterKey)
   return {
     type: 'HsmInitialized',
-    maskingKeyId: bytesToHex(env.random.bytes(8)),
+    maskingKeyId: env.random.bytes(8).toHex(),
     sealedMaskingKey: sealer.seal(PURPOSE.maskingKey, env.random.bytes(MASKING_KEY_SIZE)),
     sealedClusterKey: sealer.seal(PURPOSE.clusterKey, clusterKeyBytes),
     precoVerifier: await hashPassword({ ...env, sealer }, PRECO_NAME, utf8Bytes(PRECO_PASSWORD)),

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Outcome, requestId, serviceCaller } from '@hsmlab/aws-front'
 import { type Client, typedClient } from '@hsmlab/aws-kit'
 import type { Operations as S3Operations } from '@hsmlab/aws-s3/model'
@@ -15,7 +14,7 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 
 /** SHA-256 of the text as UTF-8, in hexadecimal. */
 export const hashOf = ({ env }: Pick<CloudTrail, 'env'>, text: string): string =>
-  bytesToHex(env.engine.sha256(utf8Bytes(text)))
+  env.engine.sha256(utf8Bytes(text)).toHex()
 
 type File = Readonly<{
   key: string

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { type Base64, fromBase64, invariant, toBase64, utf8Bytes } from '@hsmlab/base'
 import { rsaPublicKey } from '@hsmlab/crypto'
@@ -42,7 +41,7 @@ export const signingKeyOf = async (cloudtrail: CloudTrail, region: string): Prom
               type: 'SigningKeyMade',
               region,
               // AWS's fingerprints have 32 digits too.
-              fingerprint: bytesToHex(env.engine.sha256(publicKey).subarray(0, 16)),
+              fingerprint: env.engine.sha256(publicKey).subarray(0, 16).toHex(),
               publicKey: toBase64(publicKey),
               sealedPrivateKey: seal(cloudtrail, region, pair.pkcs8),
             },
@@ -68,5 +67,5 @@ export const signText = async (cloudtrail: CloudTrail, key: SigningKey, text: st
   )
   opened.right.close()
   invariant(E.isRight(signed), 'an RSA key of 2048 bits signs')
-  return bytesToHex(signed.right)
+  return signed.right.toHex()
 }

@@ -1,5 +1,3 @@
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-
 /** The unencrypted header of a ciphertext. */
 export type CiphertextHead = Readonly<{
   account: string
@@ -22,7 +20,7 @@ const ACCOUNT_DIGITS = 12
 const SEALED_BYTES_MIN = 28
 
 const accountBytes = (account: string): Uint8Array =>
-  hexToBytes(Number(account).toString(16).padStart(ACCOUNT_DIGITS, '0'))
+  Uint8Array.fromHex(Number(account).toString(16).padStart(ACCOUNT_DIGITS, '0'))
 
 const uuidOf = (hex: string): string =>
   [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-')
@@ -34,8 +32,8 @@ export const headBytesOf = ({ account, keyId, materialId }: CiphertextHead): Uin
   bytes[0] = VERSION
   bytes[AT.kind] = isMultiRegion ? 1 : 0
   bytes.set(accountBytes(account), AT.account)
-  bytes.set(hexToBytes(isMultiRegion ? keyId.slice(MULTI_REGION.length) : keyId.replaceAll('-', '')), AT.keyId)
-  bytes.set(hexToBytes(materialId), AT.materialId)
+  bytes.set(Uint8Array.fromHex(isMultiRegion ? keyId.slice(MULTI_REGION.length) : keyId.replaceAll('-', '')), AT.keyId)
+  bytes.set(Uint8Array.fromHex(materialId), AT.materialId)
   return bytes
 }
 
@@ -43,13 +41,13 @@ export const headBytesOf = ({ account, keyId, materialId }: CiphertextHead): Uin
 export const readCiphertext = (blob: Uint8Array): Ciphertext | undefined => {
   const [version, kind = 2] = blob
   if (version !== VERSION || kind > 1 || blob.length < AT.sealed + SEALED_BYTES_MIN) return undefined
-  const account = String(Number.parseInt(bytesToHex(blob.subarray(AT.account, AT.keyId)), 16))
-  const id = bytesToHex(blob.subarray(AT.keyId, AT.materialId))
+  const account = String(Number.parseInt(blob.subarray(AT.account, AT.keyId).toHex(), 16))
+  const id = blob.subarray(AT.keyId, AT.materialId).toHex()
   return {
     head: {
       account: account.padStart(ACCOUNT_DIGITS, '0'),
       keyId: kind === 1 ? `${MULTI_REGION}${id}` : uuidOf(id),
-      materialId: bytesToHex(blob.subarray(AT.materialId, AT.sealed)),
+      materialId: blob.subarray(AT.materialId, AT.sealed).toHex(),
     },
     headBytes: blob.subarray(0, AT.sealed),
     sealed: blob.subarray(AT.sealed),

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Call, type Caller, type Outcome, refuse, refuseBecause, type Table } from '@hsmlab/aws-front'
 import { groupOf, itemsIn, type Listing, listingOf, sortedMap } from '@hsmlab/aws-kit'
 import type { GrantListEntry, Operations } from '@hsmlab/aws-kit/kms-model'
@@ -96,9 +95,10 @@ const GRANT_ID_BYTES = 32
 
 /** A named grant gets the same id again after it was revoked. */
 const newGrantId = ({ env }: Kms, wanted: GrantRequest): string =>
-  bytesToHex(
-    wanted.name === undefined ? env.random.bytes(GRANT_ID_BYTES) : env.engine.sha256(utf8Bytes(parametersOf(wanted))),
-  )
+  (wanted.name === undefined
+    ? env.random.bytes(GRANT_ID_BYTES)
+    : env.engine.sha256(utf8Bytes(parametersOf(wanted)))
+  ).toHex()
 
 const createGrant = (kms: Kms): Row<'CreateGrant'> =>
   onKey(kms, 'CreateGrant', {

@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/base'
 import { sealedSecrets } from '@hsmlab/event-store'
 import type { HasCryptoEngine, HasRandom } from '@hsmlab/ports'
@@ -32,7 +31,7 @@ export const openVault = (env: HasCryptoEngine & HasRandom, rootKey: Uint8Array)
       const message = new Uint8Array(named.length + secret.length)
       message.set(named)
       message.set(secret, named.length)
-      return bytesToHex(engine.hmacSha256(naming, message))
+      return engine.hmacSha256(naming, message).toHex()
     },
   }
 }

@@ -5,7 +5,6 @@ import { type AwsError, awsError, causedBy, explained, type Outcome, type Refusa
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { CKM, type Mechanism, type Rejection } from '@hsmlab/pkcs11'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { invalidCiphertext } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
@@ -106,7 +105,7 @@ export const makeBackingKey = async (
           { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0, zones },
         )
       : await application.createKey(template, value, { tag: 0, zones })
-  return E.isLeft(key) ? refusalOf(key.left) : E.right({ backingId: bytesToHex(idBytes), handle: key.right.handle })
+  return E.isLeft(key) ? refusalOf(key.left) : E.right({ backingId: idBytes.toHex(), handle: key.right.handle })
 }
 
 export const BACKING_ID_BYTES = ID_BYTES
@@ -135,7 +134,7 @@ export const decryptInHsm = async (
 
 /** Returns true if the key no longer exists. */
 export const destroyInHsm = async (application: Application, { backingId }: Backing): Promise<boolean> => {
-  const found = await application.findKeys({ attributes: { CKA_ID: toBase64(hexToBytes(backingId)) } })
+  const found = await application.findKeys({ attributes: { CKA_ID: toBase64(Uint8Array.fromHex(backingId)) } })
   if (E.isLeft(found)) return false
   const results = await Promise.all(found.right.map(({ key }) => application.destroyKey(key.handle)))
   return results.every(E.isRight)

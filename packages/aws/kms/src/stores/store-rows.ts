@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Cluster } from '@hsmlab/aws-cloudhsm/model'
 import { type Outcome, refuse, refuseBecause, type Table } from '@hsmlab/aws-front'
 import { present, smallListing } from '@hsmlab/aws-kit'
@@ -110,7 +109,7 @@ const wholeStore = (input: CreateStoreRequest): Outcome<WholeStore> => {
 }
 
 const drawStoreId = ({ env }: Kms): string =>
-  `cks-${bytesToHex(env.random.bytes(STORE_ID_BYTES)).slice(0, STORE_ID_DIGITS)}`
+  `cks-${env.random.bytes(STORE_ID_BYTES).toHex().slice(0, STORE_ID_DIGITS)}`
 
 /** Compares pasted texts, ignoring line endings and surrounding white space. */
 const sameText = (one: string, other: string): boolean =>

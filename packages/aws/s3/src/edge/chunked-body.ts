@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { RefusedBody, type Trailers } from '@hsmlab/aws-front'
 import { utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/ports'
@@ -96,7 +95,7 @@ export const chunkedBody = (
         left -= part.length
         yield part
       }
-      check?.('AWS4-HMAC-SHA256-PAYLOAD', signature?.toLowerCase(), EMPTY_HASH, hash ? bytesToHex(hash.digest()) : '')
+      check?.('AWS4-HMAC-SHA256-PAYLOAD', signature?.toLowerCase(), EMPTY_HASH, hash ? hash.digest().toHex() : '')
       if (length === 0) break
       if ((await reader.line(malformed)) !== '') throw malformed()
     }
@@ -106,7 +105,7 @@ export const chunkedBody = (
     const values = [...fields].filter(([name]) => name !== SIGNATURE_FIELD)
     if (check !== undefined && values.length > 0) {
       const text = values.map(([name, value]) => `${name}:${value}\n`).join('')
-      check('AWS4-HMAC-SHA256-TRAILER', fields.get(SIGNATURE_FIELD), bytesToHex(hashes.sha256(utf8Bytes(text))))
+      check('AWS4-HMAC-SHA256-TRAILER', fields.get(SIGNATURE_FIELD), hashes.sha256(utf8Bytes(text)).toHex())
     }
     trailers = Object.fromEntries(values)
   }

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type AwsError, RefusedBody, UNSIGNED_PAYLOAD } from '@hsmlab/aws-front'
 import type { HttpHead, HttpIncoming } from '@hsmlab/ports'
 import { chunkedBody, type ChunkSigning, type DecodedBody } from './chunked-body.ts'
@@ -32,7 +31,7 @@ async function* hashed(
     hash.update(part)
     yield part
   }
-  const found = bytesToHex(hash.digest())
+  const found = hash.digest().toHex()
   if (found === wanted) return
   throw new RefusedBody(
     s3Error(

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import type { AwsError } from '@hsmlab/aws-front'
 import { utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine, HttpHead } from '@hsmlab/ports'
@@ -25,7 +24,7 @@ export const signingFor = (hashes: Hashes, secretAccessKey: string, signature: S
   for (const part of [time.slice(0, 8), region, 's3', 'aws4_request']) key = hashes.hmacSha256(key, utf8Bytes(part))
   return {
     sign: (algorithm, ...lines) =>
-      bytesToHex(hashes.hmacSha256(key, utf8Bytes([algorithm, time, scopeOf(signature), ...lines].join('\n')))),
+      hashes.hmacSha256(key, utf8Bytes([algorithm, time, scopeOf(signature), ...lines].join('\n'))).toHex(),
   }
 }
 
@@ -56,7 +55,7 @@ export const verifySignature = (
     return E.left(s3Error('AccessDenied', 'There were headers present in the request which were not signed', names))
   }
   const isSigned = canonicalRequests(head, signature).some((request) => {
-    const hash = bytesToHex(hashes.sha256(bytesOfHeaders(request)))
+    const hash = hashes.sha256(bytesOfHeaders(request)).toHex()
     return signing.sign('AWS4-HMAC-SHA256', hash) === signature.signature
   })
   if (isSigned) return E.right(undefined)

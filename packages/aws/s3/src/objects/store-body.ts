@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { awsError, type Call, type Outcome, refuse } from '@hsmlab/aws-front'
 import { fromBase64, toBase64 } from '@hsmlab/base'
 import { type ChecksumKind, closeBody } from '@hsmlab/ports'
@@ -93,7 +92,7 @@ const storeAndVerify = async (
   const md5 = seal === undefined ? digests.get('MD5') : undefined
   return E.right({
     ...stored.right,
-    etag: bytesToHex(md5 === undefined ? env.random.bytes(MD5_BYTES) : fromBase64(md5)),
+    etag: (md5 === undefined ? env.random.bytes(MD5_BYTES) : fromBase64(md5)).toHex(),
     checksum: { kind: keptKind, value: digests.get(keptKind) ?? '' },
   })
 }

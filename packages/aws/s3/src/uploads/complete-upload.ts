@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { awsError, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { CHECKSUM_KINDS } from '@hsmlab/ports'
 import { checksumOfParts, digestOfDigests } from '../checksums/of-parts.ts'
@@ -129,7 +128,7 @@ export const completeUpload = async (
   const checksum = await checksumOfParts(env.startChecksum, checksumKind, isComposite, parts)
   const meant = checkWhole(upload, requested, checksum)
   if (E.isLeft(meant)) return meant
-  const digests = parts.map(({ etag }) => hexToBytes(etag))
-  const etag = `${bytesToHex(await digestOfDigests(env.startChecksum, 'MD5', digests))}-${parts.length}`
+  const digests = parts.map(({ etag }) => Uint8Array.fromHex(etag))
+  const etag = `${(await digestOfDigests(env.startChecksum, 'MD5', digests)).toHex()}-${parts.length}`
   return E.right({ parts, size, etag, checksum })
 }

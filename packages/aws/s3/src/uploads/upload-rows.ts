@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
@@ -111,7 +110,7 @@ export const uploadRows = (
       const sealed = await s3.keys.make(wanted.right, { bucket: name, key }, call)
       if (E.isLeft(sealed)) return sealed
       const { seal } = sealed.right
-      const uploadId = bytesToHex(s3.env.random.bytes(ID_BYTES))
+      const uploadId = s3.env.random.bytes(ID_BYTES).toHex()
       return change(s3, (state) => {
         const newest = findBucket(state, input)
         if (E.isLeft(newest)) return newest

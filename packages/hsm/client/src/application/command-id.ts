@@ -1,6 +1,5 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import type { CommandId } from '@hsmlab/domain'
 import type { Cluster } from '../state.ts'
 
 /** Generates the id of a change. An HSM applies a change with a given id only once. */
-export const commandId = ({ env }: Cluster): CommandId => bytesToHex(env.random.bytes(16)) as CommandId
+export const commandId = ({ env }: Cluster): CommandId => env.random.bytes(16).toHex() as CommandId

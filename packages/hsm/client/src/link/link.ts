@@ -20,7 +20,6 @@
  * Requests have no timers of their own: `tickLink` checks all of them at each tick of the client's timer.
  */
 
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { invariant } from '@hsmlab/base'
 import { scratchRoom } from '@hsmlab/crypto'
 import {
@@ -66,7 +65,7 @@ export const BODY_SIZE_MAX = PLAINTEXT_MAX - REQUEST_HEADER_SIZE
 
 export const createLink = (cluster: Cluster, member: Member, events: LinkEvents): Link => {
   const proxyId = cluster.env.random.bytes(PROXY_ID_SIZE)
-  proxyId.set(hexToBytes(cluster.env.proxyIdPrefix ?? ''))
+  proxyId.set(Uint8Array.fromHex(cluster.env.proxyIdPrefix ?? ''))
   const link: Link = {
     member,
     joinedAt: cluster.now,
@@ -100,7 +99,7 @@ export const createLink = (cluster: Cluster, member: Member, events: LinkEvents)
     unsubscribe: () => undefined,
   }
   link.unsubscribe = cluster.env.bus.listen(
-    subject(subjects.proxyFrames(bytesToHex(proxyId), member.availabilityZone)),
+    subject(subjects.proxyFrames(proxyId.toHex(), member.availabilityZone)),
     (frame) => receive(cluster, link, events, frame),
   )
   return link

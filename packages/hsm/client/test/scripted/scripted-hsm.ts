@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { canonicalJson, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { channel, type Channel, handshake } from '@hsmlab/crypto'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
@@ -137,8 +136,8 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     if (answer === undefined || result === undefined) return NOTHING
     const header = random.bytes(CHANNEL_ID_SIZE)
     if (!isTrusted) return Uint8Array.of(...header, ...answer)
-    const replyTo = subjects.proxyFrames(bytesToHex(message.subarray(0, PROXY_ID_SIZE)), member.availabilityZone)
-    channels.set(bytesToHex(header), {
+    const replyTo = subjects.proxyFrames(message.subarray(0, PROXY_ID_SIZE).toHex(), member.availabilityZone)
+    channels.set(header.toHex(), {
       cipher: channel({ engine, bus }, result),
       replyTo,
       header,
@@ -161,7 +160,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
   const receive = (frame: Uint8Array): void => {
     if (hsm.cut || hsm.muted || hsm.deaf) return
     const header = frame.subarray(0, CHANNEL_ID_SIZE)
-    const channelId = bytesToHex(header)
+    const channelId = header.toHex()
     const from = channels.get(channelId)
     const plaintext = from?.cipher.open(frame.subarray(CHANNEL_ID_SIZE), header)
     const requests = plaintext && decodeRequests(plaintext)

@@ -1,4 +1,3 @@
-import { hexToBytes } from '@noble/hashes/utils.js'
 import { CK_SP800_108_DKM_LENGTH_METHOD, CKD, CKM, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { CURVE_NAMES } from '../der/ec-params.ts'
 import { ML_DSA_PARAMETER_SETS } from '../der/ml-dsa-oids.ts'
@@ -21,7 +20,7 @@ import {
 } from './test-keys.ts'
 
 /** The generator of P-256, used as a well-known peer point. */
-const PEER = hexToBytes(
+const PEER = Uint8Array.fromHex(
   '046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c2964fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5',
 )
 

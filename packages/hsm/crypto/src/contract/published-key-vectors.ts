@@ -1,10 +1,9 @@
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { CKD, CKM, type CkmName, type CounterKdfField, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CryptoEngine, KeyMaterial, SecretKeyType } from '../engine.ts'
 import { codeOf, mechanism, rightOf } from './test-keys.ts'
 import type { Test } from './test-face.ts'
 
-const hex = (text: string): Uint8Array => hexToBytes(text.replaceAll(/\s/g, ''))
+const hex = (text: string): Uint8Array => Uint8Array.fromHex(text.replaceAll(/\s/g, ''))
 const secret = (keyType: SecretKeyType, value: string): KeyMaterial => ({ _tag: 'secret', keyType, value: hex(value) })
 
 type KeyWrap = Readonly<{ title: string; name: CkmName; key: string; payload: string; wrapped: string }>
@@ -118,8 +117,8 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     test(`${name}: a key is wrapped as in ${vector.title}`, async (t) => {
       const key = open(secret('CKK_AES', vector.key))
       const type = mechanism(vector.name)
-      t.is(bytesToHex(rightOf(await engine.wrap(key, type, hex(vector.payload)))), vector.wrapped)
-      t.is(bytesToHex(rightOf(await engine.unwrap(key, type, hex(vector.wrapped)))), vector.payload)
+      t.is(rightOf(await engine.wrap(key, type, hex(vector.payload))).toHex(), vector.wrapped)
+      t.is(rightOf(await engine.unwrap(key, type, hex(vector.wrapped))).toHex(), vector.payload)
     })
   }
 
@@ -127,7 +126,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     const key = open(secret('CKK_AES', CMAC_KEY))
     for (const [length, mac] of CMACS) {
       const message = hex(CMAC_MESSAGE).subarray(0, length)
-      t.is(bytesToHex(rightOf(await engine.sign(key, mechanism('CKM_AES_CMAC'), message))), mac)
+      t.is(rightOf(await engine.sign(key, mechanism('CKM_AES_CMAC'), message)).toHex(), mac)
     }
   })
 
@@ -135,7 +134,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     const key = open(secret('CKK_DES3', '0123456789abcdef23456789abcdef01456789abcdef0123'))
     const plaintext = hex('5468652071756663 6b2062726f776e20 666f78206a756d70')
     const ciphertext = rightOf(await engine.encrypt(key, mechanism('CKM_DES3_ECB'), plaintext))
-    t.is(bytesToHex(ciphertext), 'a826fd8ce53b855fcce21c8112256fe668d5c05dd9b6b900')
+    t.is(ciphertext.toHex(), 'a826fd8ce53b855fcce21c8112256fe668d5c05dd9b6b900')
   })
 
   for (const { title, prf, counterBits, key, fixedInput, derived } of DERIVATIONS) {
@@ -143,7 +142,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
       const fields: ReadonlyArray<CounterKdfField> = [counter(counterBits), { _tag: 'bytes', value: hex(fixedInput) }]
       const parameter: MechanismParameter = { _tag: 'counter-kdf', prf, fields }
       const type = mechanism('CKM_CLOUDHSM_SP800_108_COUNTER_KDF', parameter)
-      t.is(bytesToHex(rightOf(await engine.derive(open(key), type, derived.length / 2))), derived)
+      t.is(rightOf(await engine.derive(open(key), type, derived.length / 2)).toHex(), derived)
     })
   }
 
@@ -156,8 +155,8 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
       publicData: hex(ECDH.point),
     } as const
     const derive = async (length: number) => engine.derive(key, mechanism('CKM_ECDH1_DERIVE', bare), length)
-    t.is(bytesToHex(rightOf(await derive(32))), ECDH.secret)
-    t.is(bytesToHex(rightOf(await derive(16))), ECDH.secret.slice(32))
+    t.is(rightOf(await derive(32)).toHex(), ECDH.secret)
+    t.is(rightOf(await derive(16)).toHex(), ECDH.secret.slice(32))
     t.is(await codeOf(derive(33)), 'CKR_KEY_SIZE_RANGE')
   })
 
@@ -168,8 +167,8 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     const digest = rightOf(engine.digest({ type: CKM.CKM_SHA512, parameter: NO_PARAMETER }, message))
     const key = open({ _tag: 'ed25519-private', seed: hex(ED25519PH.seed) })
     const signature = rightOf(await engine.sign(key, type, digest))
-    t.is(bytesToHex(signature), ED25519PH.signature)
+    t.is(signature.toHex(), ED25519PH.signature)
     const half = engine.publicHalf({ _tag: 'ed25519-private', seed: hex(ED25519PH.seed) })
-    t.is(half?._tag === 'ed25519-public' && bytesToHex(half.publicKey), ED25519PH.publicKey)
+    t.is(half?._tag === 'ed25519-public' && half.publicKey.toHex(), ED25519PH.publicKey)
   })
 }

@@ -1,13 +1,13 @@
-import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
+import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { CKM, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CryptoEngine, CryptoResult, KeyMaterial, OpenKey } from '../engine.ts'
 import { HASH_NAMES, HASHES } from '../hashes.ts'
 import type { Test } from './test-face.ts'
 import { rightOf } from './test-keys.ts'
 
-const hex = (text: string): Uint8Array => hexToBytes(text.replaceAll(' ', ''))
+const hex = (text: string): Uint8Array => Uint8Array.fromHex(text.replaceAll(' ', ''))
 
-const hexOf = async (result: CryptoResult | Promise<CryptoResult>): Promise<string> => bytesToHex(rightOf(await result))
+const hexOf = async (result: CryptoResult | Promise<CryptoResult>): Promise<string> => rightOf(await result).toHex()
 
 const openKey = (engine: CryptoEngine, material: KeyMaterial): OpenKey => rightOf(engine.open(material))
 
@@ -102,7 +102,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
     test(`${name}: ${hash} of abc is the same when hashed incrementally`, async (t) => {
       const running = engine.startHash(hash)
       for (const part of ['', 'a', 'bc', '']) running.update(utf8ToBytes(part))
-      t.is(bytesToHex(running.digest()), ABC_DIGESTS[hash])
+      t.is(running.digest().toHex(), ABC_DIGESTS[hash])
     })
   }
 
@@ -151,14 +151,14 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
   test(`${name}: HKDF-SHA-256 matches RFC 5869`, async (t) => {
     const inputKey = new Uint8Array(22).fill(0x0b)
     const output = engine.hkdfSha256(inputKey, hex('000102030405060708090a0b0c'), hex('f0f1f2f3f4f5f6f7f8f9'), 42)
-    t.is(bytesToHex(output), '3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865')
+    t.is(output.toHex(), '3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865')
   })
 
   test(`${name}: X25519 matches RFC 7748 §6.1`, async (t) => {
     const bob = hex('5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb')
     const alicePublic = hex('8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a')
     const shared = engine.x25519.sharedSecret(bob, alicePublic)
-    t.is(bytesToHex(shared ?? hex('')), '4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742')
+    t.is((shared ?? hex('')).toHex(), '4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742')
     t.is(engine.x25519.sharedSecret(bob, new Uint8Array(32)), undefined)
   })
 
@@ -167,7 +167,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
     const publicKey = hex('3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c')
     const signature = engine.ed25519.sign(privateKey, hex('72'))
     t.is(
-      bytesToHex(signature),
+      signature.toHex(),
       '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00',
     )
     t.true(engine.ed25519.verify(publicKey, hex('72'), signature))
@@ -178,7 +178,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
   test(`${name}: PBKDF2-HMAC-SHA-256 matches RFC 7914 §11`, async (t) => {
     const derived = await engine.pbkdf2Sha256(utf8ToBytes('passwd'), utf8ToBytes('salt'), 1, 64)
     t.is(
-      bytesToHex(derived),
+      derived.toHex(),
       '55ac046e56e3089fec1691c22544b605f94185216dde0465e68b9d57c20dacbc49ca9cccf179b645991664b39d77ef317c71b845b1e30bd509112041d3a19783',
     )
   })

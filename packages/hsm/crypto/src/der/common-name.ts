@@ -1,4 +1,3 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { DER, type DerValue, readDer } from './der.ts'
 
 /** id-at-commonName, 2.5.4.3. */
@@ -17,6 +16,6 @@ export const commonNameOf = (certificate: Uint8Array): Uint8Array | undefined =>
   const [signed] = membersOf(readDer(certificate))
   const subject = membersOf(signed).filter(({ tag }) => tag !== DER.context0)[SUBJECT_INDEX]
   const attributes = membersOf(subject).flatMap(membersOf).map(membersOf)
-  const name = attributes.find(([type]) => type !== undefined && bytesToHex(type.content) === COMMON_NAME)?.[1]
+  const name = attributes.find(([type]) => type !== undefined && type.content.toHex() === COMMON_NAME)?.[1]
   return name?.content
 }

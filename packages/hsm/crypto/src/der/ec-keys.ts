@@ -1,4 +1,4 @@
-import { concatBytes, hexToBytes } from '@noble/hashes/utils.js'
+import { concatBytes } from '@noble/hashes/utils.js'
 import { withoutLeadingZeros } from '../bytes.ts'
 import { CURVES } from '../curves.ts'
 import type { CurveName } from '../engine.ts'
@@ -7,7 +7,7 @@ import { curveOfEcParams, ecParams } from './ec-params.ts'
 import { privateKeyInfo, readPrivateKeyInfo, readSubjectPublicKeyInfo, subjectPublicKeyInfo } from './key-info.ts'
 
 /** id-ecPublicKey (RFC 5480 §2.1.1). */
-const EC_PUBLIC_KEY = der(DER.oid, hexToBytes('2a8648ce3d0201'))
+const EC_PUBLIC_KEY = der(DER.oid, Uint8Array.fromHex('2a8648ce3d0201'))
 
 const algorithmOf = (curve: CurveName): Uint8Array => concatBytes(EC_PUBLIC_KEY, ecParams(curve))
 

@@ -1,12 +1,11 @@
-import { hexToBytes } from '@noble/hashes/utils.js'
 import { equalBytes } from '@hsmlab/base'
 import { DER, der, readAll } from './der.ts'
 import { privateKeyInfo, readPrivateKeyInfo, readSubjectPublicKeyInfo, subjectPublicKeyInfo } from './key-info.ts'
 
 /** id-Ed25519 (RFC 8410 §3), also as CKA_EC_PARAMS. */
-const ED25519 = hexToBytes('06032b6570')
+const ED25519 = Uint8Array.fromHex('06032b6570')
 /** PrintableString `edwards25519`, the other spelling of CKA_EC_PARAMS (PKCS#11 v3.1 §6.3.3). */
-const CURVE_NAME = hexToBytes('130c656477617264733235353139')
+const CURVE_NAME = Uint8Array.fromHex('130c656477617264733235353139')
 const KEY_BYTES = 32
 
 export const ed25519Params = (): Uint8Array => ED25519.slice()

@@ -1,4 +1,3 @@
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import type { MlDsaParameterSet } from '../engine.ts'
 
 /** The DER object identifiers of the parameter sets (RFC 9881 §2), in hexadecimal. */
@@ -10,9 +9,9 @@ const OIDS: Readonly<Record<MlDsaParameterSet, string>> = {
 
 export const ML_DSA_PARAMETER_SETS: ReadonlyArray<MlDsaParameterSet> = ['ML-DSA-44', 'ML-DSA-65', 'ML-DSA-87']
 
-export const mlDsaOid = (parameterSet: MlDsaParameterSet): Uint8Array => hexToBytes(OIDS[parameterSet])
+export const mlDsaOid = (parameterSet: MlDsaParameterSet): Uint8Array => Uint8Array.fromHex(OIDS[parameterSet])
 
 export const mlDsaParameterSetOf = (oid: Uint8Array): MlDsaParameterSet | undefined => {
-  const hex = bytesToHex(oid)
+  const hex = oid.toHex()
   return ML_DSA_PARAMETER_SETS.find((name) => OIDS[name] === hex)
 }

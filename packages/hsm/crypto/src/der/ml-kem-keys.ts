@@ -1,4 +1,3 @@
-import { hexToBytes } from '@noble/hashes/utils.js'
 import { subjectPublicKeyInfo } from './key-info.ts'
 
 /** The parameter sets of FIPS 203 §8. */
@@ -12,4 +11,4 @@ const OIDS: Readonly<Record<MlKemParameterSet, string>> = {
 }
 
 export const mlKemSpki = (parameterSet: MlKemParameterSet, publicKey: Uint8Array): Uint8Array =>
-  subjectPublicKeyInfo({ algorithm: hexToBytes(OIDS[parameterSet]), key: publicKey })
+  subjectPublicKeyInfo({ algorithm: Uint8Array.fromHex(OIDS[parameterSet]), key: publicKey })

@@ -1,4 +1,4 @@
-import { concatBytes, hexToBytes } from '@noble/hashes/utils.js'
+import { concatBytes } from '@noble/hashes/utils.js'
 import { equalBytes } from '@hsmlab/base'
 import { DER, der, derUnsigned, readAll, unsignedOf } from './der.ts'
 import {
@@ -22,7 +22,7 @@ export type RsaParts = Readonly<{
 }>
 
 /** rsaEncryption, NULL (RFC 8017 §A.1). */
-const RSA_ENCRYPTION = concatBytes(der(DER.oid, hexToBytes('2a864886f70d010101')), der(DER.null))
+const RSA_ENCRYPTION = concatBytes(der(DER.oid, Uint8Array.fromHex('2a864886f70d010101')), der(DER.null))
 const ZERO = Uint8Array.of(0)
 
 /** RSAPublicKey of PKCS #1 (RFC 8017 §A.1.1). */

@@ -1,5 +1,4 @@
 import { createECDH, createPrivateKey, createPublicKey, generateKeyPairSync } from 'node:crypto'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import test from 'ava'
 import {
   CURVE_NAMES,
@@ -26,10 +25,10 @@ const rsa = generateKeyPairSync('rsa', { modulusLength: 2048 })
 
 test('each curve converts to and from CKA_EC_PARAMS, and other parameters are rejected', (t) => {
   for (const curve of CURVE_NAMES) t.is(curveOfEcParams(ecParams(curve)), curve)
-  t.is(bytesToHex(ecParams('secp256r1')), '06082a8648ce3d030107')
-  t.is(bytesToHex(ecParams('secp256k1')), '06052b8104000a')
+  t.is(ecParams('secp256r1').toHex(), '06082a8648ce3d030107')
+  t.is(ecParams('secp256k1').toHex(), '06052b8104000a')
   for (const other of ['', '06', '06052b81040006', '06082a8648ce3d03010700']) {
-    t.is(curveOfEcParams(hexToBytes(other)), undefined)
+    t.is(curveOfEcParams(Uint8Array.fromHex(other)), undefined)
   }
 })
 
@@ -40,7 +39,7 @@ test('CKA_EC_POINT is an OCTET STRING around the point, and is read with or with
     t.deepEqual(ecPointOf(attribute), point)
     t.deepEqual(ecPointOf(point), point)
   }
-  t.is(bytesToHex(ecPointAttribute(new Uint8Array(133)).subarray(0, 3)), '048185')
+  t.is(ecPointAttribute(new Uint8Array(133)).subarray(0, 3).toHex(), '048185')
 })
 
 test('a bare point that happens to look like DER is still a point', (t) => {
@@ -64,7 +63,7 @@ test('a point is on its own curve only', (t) => {
 })
 
 test("the public key encoding of a point matches OpenSSL's", (t) => {
-  for (const { curve, point, spki } of pairs) t.is(bytesToHex(ecSpki(curve, point)), bytesToHex(spki))
+  for (const { curve, point, spki } of pairs) t.is(ecSpki(curve, point).toHex(), spki.toHex())
 })
 
 test('OpenSSL computes the public key from our encoding of a scalar', (t) => {
@@ -75,16 +74,16 @@ test('OpenSSL computes the public key from our encoding of a scalar', (t) => {
     scalar.set(ecdh.getPrivateKey(), scalar.length - ecdh.getPrivateKey().length)
     const read = createPrivateKey({ key: Buffer.from(ecSec1(curve, scalar)), format: 'der', type: 'sec1' })
     const spki = createPublicKey(read).export({ format: 'der', type: 'spki' })
-    t.is(bytesToHex(spki), bytesToHex(ecSpki(curve, point)))
+    t.is(spki.toHex(), ecSpki(curve, point).toHex())
   }
 })
 
 test("RSA keys are parsed and encoded in the same format as OpenSSL's", (t) => {
   const pkcs8 = rsa.privateKey.export({ format: 'der', type: 'pkcs8' })
   const parts = rsaParts(pkcs8)
-  t.is(bytesToHex(rsaPkcs8(parts!)), bytesToHex(pkcs8))
+  t.is(rsaPkcs8(parts!).toHex(), pkcs8.toHex())
   const spki = rsa.publicKey.export({ format: 'der', type: 'spki' })
-  t.is(bytesToHex(rsaSpki(parts!.modulus, parts!.publicExponent)), bytesToHex(spki))
+  t.is(rsaSpki(parts!.modulus, parts!.publicExponent).toHex(), spki.toHex())
 })
 
 test('a non-RSA, truncated or padded private key does not parse as RSA', (t) => {

@@ -1,4 +1,3 @@
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import test from 'ava'
 import { handshake, type X25519KeyPair } from '../../src/index.ts'
 import { nobleEngine } from '../../src/noble/index.ts'
@@ -12,26 +11,26 @@ const primitives = nobleEngine({ random: seededRandom('noise') })
 const NONE = new Uint8Array(0)
 
 const pairOf = (privateKey: string): X25519KeyPair => ({
-  privateKey: hexToBytes(privateKey),
-  publicKey: x25519.getPublicKey(hexToBytes(privateKey)),
+  privateKey: Uint8Array.fromHex(privateKey),
+  publicKey: x25519.getPublicKey(Uint8Array.fromHex(privateKey)),
 })
 
 const sidesOf = (vector: NoiseVector): readonly [Handshake, Handshake] => [
   handshake(primitives, {
     pattern: vector.pattern,
     role: 'initiator',
-    prologue: hexToBytes(vector.initPrologue),
-    remoteStatic: hexToBytes(vector.initRemoteStatic),
+    prologue: Uint8Array.fromHex(vector.initPrologue),
+    remoteStatic: Uint8Array.fromHex(vector.initRemoteStatic),
     ephemeralKey: pairOf(vector.initEphemeral),
     ...(vector.initStatic === undefined ? {} : { staticKey: pairOf(vector.initStatic) }),
   }),
   handshake(primitives, {
     pattern: vector.pattern,
     role: 'responder',
-    prologue: hexToBytes(vector.respPrologue),
+    prologue: Uint8Array.fromHex(vector.respPrologue),
     staticKey: pairOf(vector.respStatic),
     ephemeralKey: pairOf(vector.respEphemeral),
-    ...(vector.respRemoteStatic === undefined ? {} : { remoteStatic: hexToBytes(vector.respRemoteStatic) }),
+    ...(vector.respRemoteStatic === undefined ? {} : { remoteStatic: Uint8Array.fromHex(vector.respRemoteStatic) }),
   }),
 ]
 
@@ -41,14 +40,14 @@ for (const vector of CACOPHONY_VECTORS) {
     const count = vector.pattern === 'XK' ? 3 : 2
     for (const [i, { payload, ciphertext }] of vector.messages.slice(0, count).entries()) {
       const [from, to] = i % 2 === 0 ? [initiator, responder] : [responder, initiator]
-      const message = from.write(hexToBytes(payload)) ?? NONE
-      t.is(bytesToHex(message), ciphertext)
-      t.is(bytesToHex(to.read(message) ?? NONE), payload)
+      const message = from.write(Uint8Array.fromHex(payload)) ?? NONE
+      t.is(message.toHex(), ciphertext)
+      t.is((to.read(message) ?? NONE).toHex(), payload)
     }
     const one = initiator.result()
     const other = responder.result()
-    t.is(bytesToHex(one?.handshakeHash ?? NONE), vector.handshakeHash)
-    t.is(bytesToHex(other?.handshakeHash ?? NONE), vector.handshakeHash)
+    t.is((one?.handshakeHash ?? NONE).toHex(), vector.handshakeHash)
+    t.is((other?.handshakeHash ?? NONE).toHex(), vector.handshakeHash)
     const ciphers = [one, other].map((side) => transportCipher(primitives, side?.sendKey ?? NONE))
     const counters = [0, 0]
     for (const [i, { payload, ciphertext }] of vector.messages.entries()) {
@@ -56,7 +55,7 @@ for (const vector of CACOPHONY_VECTORS) {
       const sender = i % 2
       const counter = counters[sender] ?? 0
       counters[sender] = counter + 1
-      t.is(bytesToHex(ciphers[sender]?.seal(counter, NONE, hexToBytes(payload)) ?? NONE), ciphertext)
+      t.is((ciphers[sender]?.seal(counter, NONE, Uint8Array.fromHex(payload)) ?? NONE).toHex(), ciphertext)
     }
   })
 }

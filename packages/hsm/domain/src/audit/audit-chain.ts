@@ -1,6 +1,5 @@
 import * as t from 'io-ts'
 import { sha256 as pureSha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { canonicalJson, utf8Bytes } from '@hsmlab/base'
 import { type HsmId, HsmIdCodec } from '../identifiers.ts'
 import { AuditRecord, Count } from './audit-record.ts'
@@ -20,7 +19,7 @@ export type AuditHead = t.TypeOf<typeof AuditHead>
 export const emptyAuditHead = (hsmId: HsmId): AuditHead => ({
   hsmId,
   length: 0,
-  hash: bytesToHex(pureSha256(utf8Bytes(`hsmlab audit chain 1\n${hsmId}\n`))),
+  hash: pureSha256(utf8Bytes(`hsmlab audit chain 1\n${hsmId}\n`)).toHex(),
 })
 
 /** A caller with a crypto engine passes its SHA-256, which is much faster than the pure implementation. */
@@ -28,7 +27,7 @@ export type Sha256 = (bytes: Uint8Array) => Uint8Array
 
 /** SHA-256 over the previous hash (as 64 hex digits), a line end, and the record's canonical JSON. */
 export const auditHash = (previousHash: string, record: AuditRecord, sha256: Sha256 = pureSha256): string =>
-  bytesToHex(sha256(utf8Bytes(`${previousHash}\n${canonicalJson(record)}`)))
+  sha256(utf8Bytes(`${previousHash}\n${canonicalJson(record)}`)).toHex()
 
 /** Appends `record` to the chain that ends at `head`. The record's `sequence` is `head.length`. */
 export const chainAuditRecord = (

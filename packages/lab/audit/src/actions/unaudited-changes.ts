@@ -1,5 +1,4 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { Base64Codec, fromBase64, utf8Text } from '@hsmlab/base'
 import { commonNameOf } from '@hsmlab/crypto'
 import { handleText } from '@hsmlab/domain'
@@ -27,7 +26,7 @@ type Description = Readonly<{ what: string; detail: string; stamp?: string }>
 export const isUnauditedChange = (event: HsmEvent): event is ChangeEvent =>
   TYPES.some((type) => type === event.type) && (!('source' in event) || event.source === 'client')
 
-const digestText = (der: Uint8Array): string => `SHA-256 ${bytesToHex(sha256(der))}`
+const digestText = (der: Uint8Array): string => `SHA-256 ${sha256(der).toHex()}`
 
 const certificateText = (base64: string): string => {
   if (!Base64Codec.is(base64)) return 'an unreadable certificate'

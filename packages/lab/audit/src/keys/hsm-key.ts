@@ -1,6 +1,5 @@
 import { type Base64, fromBase64, type Tagged, utf8Text } from '@hsmlab/base'
 import type { KeyOrigin, KeyRecord, MutableAttributes } from '@hsmlab/domain/hsm'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Reference } from './reference.ts'
 
 export type CreationMethod = 'generate' | KeyOrigin['by']
@@ -86,7 +85,7 @@ export const changesOf = (
     .filter((name) => before[name] !== after[name])
     .map((name) => ({ name, from: before[name], to: after[name] }))
 
-export const hexOf = (bytes: Base64): string => bytesToHex(fromBase64(bytes))
+export const hexOf = (bytes: Base64): string => fromBase64(bytes).toHex()
 
 /** A label as text, or in hexadecimal where it is not UTF-8. */
 export const labelText = (label: Base64): string => utf8Text(fromBase64(label)) ?? `0x${hexOf(label)}`

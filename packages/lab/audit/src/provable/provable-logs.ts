@@ -6,7 +6,6 @@ import { HsmIdCodec } from '@hsmlab/domain'
 import { type AuditFinding, type ChainedAuditRecord, decodeHsmFact } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/operator-api'
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
 import type { CheckedAudit } from '../records/kept-audit.ts'
 import { HASHES } from '../hashes.ts'
@@ -57,7 +56,7 @@ const fitting = (entry: Uint8Array): Uint8Array => {
     const bytes = utf8Bytes(canonicalJson(value))
     return [
       name,
-      bytes.length > MEMBER_BYTES_MAX ? { sha256: bytesToHex(HASHES.primitives.sha256(bytes)) } : value,
+      bytes.length > MEMBER_BYTES_MAX ? { sha256: HASHES.primitives.sha256(bytes).toHex() } : value,
     ] as const
   })
   return utf8Bytes(canonicalJson(Object.fromEntries(members)))

@@ -1,5 +1,4 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 
 /** A ciphertext may begin with a constant header, but it ends with a tag or a cipher block. */
 const WINDOW_BYTES = 16
@@ -11,7 +10,7 @@ const HASH_BYTES = 8
 export const fingerprintOf = (bytes: Uint8Array): string | undefined => {
   if (bytes.length < WINDOW_BYTES) return undefined
   const tail = bytes.subarray(-WINDOW_BYTES)
-  return bytesToHex(tail.subarray(0, PREFIX_BYTES)) + bytesToHex(sha256(tail).subarray(0, HASH_BYTES))
+  return tail.subarray(0, PREFIX_BYTES).toHex() + sha256(tail).subarray(0, HASH_BYTES).toHex()
 }
 
 const isSameWindow = (bytes: Uint8Array, one: number, other: number): boolean => {
@@ -21,7 +20,7 @@ const isSameWindow = (bytes: Uint8Array, one: number, other: number): boolean =>
 
 /** Whether `bytes` contain the end of a ciphertext, at any offset. `fingerprint` is a result of `fingerprintOf`. */
 export const hasFingerprint = (bytes: Uint8Array, fingerprint: string): boolean => {
-  const [first = 0, second] = hexToBytes(fingerprint)
+  const [first = 0, second] = Uint8Array.fromHex(fingerprint)
   let hashedAt: number | undefined
   for (let at = bytes.indexOf(first); at !== -1; at = bytes.indexOf(first, at + 1)) {
     // Padding repeats one window many times.

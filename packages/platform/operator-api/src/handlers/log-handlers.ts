@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { toBase64, utf8Bytes } from '@hsmlab/base'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import { STATE_EVENT_BYTES_MAX } from '../methods/control-methods.ts'
@@ -50,6 +49,6 @@ export const logHandlers = (
       isWanted &&= await emit({ bytes: toBase64(piece) })
       if (pause !== undefined) await pause()
     }
-    return E.right({ length: live.right.length, digest: bytesToHex(hash.digest()) })
+    return E.right({ length: live.right.length, digest: hash.digest().toHex() })
   },
 })

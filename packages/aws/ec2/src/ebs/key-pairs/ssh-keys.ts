@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { md5, sha1 } from '@noble/hashes/legacy.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+import { concatBytes } from '@noble/hashes/utils.js'
 import { Base64Codec, fromBase64, invariant, toBase64, utf8Bytes, utf8Text } from '@hsmlab/base'
 import { type CryptoEngine, ed25519OfSpki, readPrivateKeyInfo, rsaPublicParts, rsaSpki } from '@hsmlab/crypto'
 import { pemBlocks, pemText } from '@hsmlab/user-files'
@@ -50,7 +50,7 @@ const unsigned = (number: Uint8Array): Uint8Array =>
   )
 const mpint = (number: Uint8Array): Uint8Array =>
   (number[0] ?? 0) < 0x80 ? number : concatBytes(Uint8Array.of(0), number)
-const withColons = (digest: Uint8Array): string => bytesToHex(digest).replaceAll(/(..)(?!$)/g, '$1:')
+const withColons = (digest: Uint8Array): string => digest.toHex().replaceAll(/(..)(?!$)/g, '$1:')
 
 const rsaKey = ({ modulus, publicExponent }: RsaKey): PublicKey => ({
   kind: 'rsa',

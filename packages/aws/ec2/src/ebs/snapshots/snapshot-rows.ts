@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Call, refuse } from '@hsmlab/aws-front'
 import { sortedMap, toAwsTags } from '@hsmlab/aws-kit'
 import { fromBase64, isoTime } from '@hsmlab/base'
@@ -33,7 +32,7 @@ export const snapshotRows = (
   /** An id derived from the data key, so volumes and snapshots that share a key have the same id. */
   const keyIdOf = ({ seal }: Snapshot): string | undefined => {
     if (seal === undefined) return undefined
-    const hex = bytesToHex(ebs.env.engine.sha256(fromBase64(seal.dataKey)))
+    const hex = ebs.env.engine.sha256(fromBase64(seal.dataKey)).toHex()
     return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20, 32)].join('-')
   }
   const progressOf = (snapshot: Snapshot): string => (statusOf(ebs, snapshot) === 'completed' ? '100%' : '0%')

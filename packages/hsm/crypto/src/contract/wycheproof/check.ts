@@ -1,4 +1,3 @@
-import { hexToBytes } from '@noble/hashes/utils.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Mechanism, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CryptoEngine, KeyMaterial, OpenKey } from '../../engine.ts'
@@ -10,7 +9,7 @@ import type { WycheproofGroup, WycheproofPublicKey, WycheproofTest } from './fil
 export type Verdict = boolean | undefined
 export type Check = (engine: CryptoEngine, group: WycheproofGroup, test: WycheproofTest) => Promise<Verdict>
 
-export const bytes = (hex: string | undefined): Uint8Array => hexToBytes(hex ?? '')
+export const bytes = (hex: string | undefined): Uint8Array => Uint8Array.fromHex(hex ?? '')
 
 export const hashOf = (sha: string | undefined): HashName | undefined => HASH_NAMES.find((name) => name === sha)
 
