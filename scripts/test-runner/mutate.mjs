@@ -19,28 +19,27 @@ No source is changed on disk, so the programs that a test starts have no bug.
   SURVIVED      tests ran the line, and passed
   UNREACHED     no test ran the line`
 
-/** These files only choose words. */
-const TEXT_FILE = /[/-](texts?|lines|words|wording|messages?|help|describe[\w-]*)(\/|\.ts$)/
+const parse = () => {
+  const [seed, count] = ['1', '20'].map((text) => ({ type: 'string', default: text }))
+  try {
+    return parseArgs({ options: { seed, count, help: { type: 'boolean' } }, allowPositionals: true })
+  } catch (error) {
+    return exit(2, `${error.message.split('. ')[0]}. See: npm run mutate -- --help`)
+  }
+}
 
-const { values, positionals } = parseArgs({
-  options: {
-    seed: { type: 'string', default: '1' },
-    count: { type: 'string', default: '20' },
-    help: { type: 'boolean' },
-  },
-  allowPositionals: true,
-})
-if (positionals.length === 0 || !/^[1-9]\d*$/.test(values.count)) exit(values.help ? 0 : 2, HELP)
+const { values, positionals } = parse()
+if (values.help || positionals.length === 0) exit(values.help ? 0 : 2, HELP)
+if (!/^[1-9]\d*$/.test(values.count)) exit(2, `--count takes a whole number above 0, not "${values.count}".`)
 
 const filesOf = (name) => {
   const path = relative(root, name)
   const entry = statSync(path, { throwIfNoEntry: false }) ?? exit(2, `There is no file or folder "${name}".`)
-  return entry.isDirectory() ? sourcesIn(path) : [path]
+  const files = (entry.isDirectory() ? sourcesIn(path) : [path]).filter((each) => /\/src\/.*\.ts$/.test(each))
+  return files.length > 0 ? files : exit(2, `"${name}" has no TypeScript source below the src folder of a package.`)
 }
 
-const files = [...new Set(positionals.flatMap(filesOf))].filter(
-  (path) => /\/src\/.*\.ts$/.test(path) && !TEXT_FILE.test(path),
-)
+const files = [...new Set(positionals.flatMap(filesOf))]
 const candidates = files.flatMap((file) => mutantsOf(file, values.seed)).toSorted((a, b) => (a.rank < b.rank ? -1 : 1))
 if (candidates.length === 0) exit(2, 'These sources have no condition in which to plant a bug.')
 const mutants = candidates.slice(0, Number(values.count)).map((mutant, id) => ({ ...mutant, id, tests: new Set() }))

@@ -62,3 +62,21 @@ test.serial(
     t.is((await run(git, ['-C', folder, 'ls-files', 'lab', 'project'], options)).text, 'project/hsmlab.yaml\n')
   },
 )
+
+test('no command uses the default data folder while an unreadable hsmlab.yaml may name another', async (t) => {
+  const { folder, file } = await makeHome(t)
+  const hsmlab = (cwd: string, ...args: ReadonlyArray<string>) => run(NODE, [bin('hsmlab'), ...args], { cwd })
+  await mkdir(file('sub'))
+  for (const text of ['# f\xfcr Tests\ndata: lab', 'port: [0\ndata: lab', 'data: $LAB', 'data: [a, b]']) {
+    await writeFile(file('hsmlab.yaml'), `project: true\n${text}`, 'latin1')
+    for (const [cwd, ...args] of [
+      [folder, 'reset', '--yes'],
+      [file('sub'), 'audit', 'verify'],
+    ] as const) {
+      const { status, stderr } = await hsmlab(cwd, ...args)
+      t.regex(stderr, /hsmlab\.yaml:\d.*give the folder with --data/s)
+      t.is(status, 1)
+    }
+  }
+  t.is((await hsmlab(folder, 'status', '--data', 'lab')).status, 3)
+})

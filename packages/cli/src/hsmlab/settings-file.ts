@@ -19,6 +19,9 @@ const LIMITS = 'max'
 /** The setting that makes a file a project file. */
 const PROJECT = 'project'
 
+const NO_MAP = [{ line: 1, message: 'lines such as "port: 4581" are expected' }]
+const ONE_VALUE = 'Give exactly one value after the colon.'
+
 const booleanOf = (node: unknown): boolean | undefined => (isScalar(node) ? yamlBoolean(node.value) : undefined)
 
 const nameOf = (option: Option): string => option.long?.replace(/^--/, '') ?? ''
@@ -83,8 +86,7 @@ const valueSetting = (option: Option, node: unknown, folder: string): E.Either<s
     const pitfall = pitfallIn(takesPath(option), each)
     if (pitfall !== undefined) return E.left(pitfall)
     const text = takesPath(option) ? pathOf(each, folder) : textOf(each)
-    if (text === undefined)
-      return E.left(collects(option) ? 'Give a value, or a list of values.' : 'Give exactly one value after the colon.')
+    if (text === undefined) return E.left(collects(option) ? 'Give a value, or a list of values.' : ONE_VALUE)
     const next = parsed(option, text, value)
     if (E.isLeft(next)) return next
     value = next.right
@@ -111,7 +113,7 @@ const settingsIn = (
   options: ReadonlyArray<Option>,
 ): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Setting>> => {
   if (contents === null) return E.right([])
-  if (!isMap(contents)) return E.left([{ line: 1, message: 'lines such as "port: 4581" are expected' }])
+  if (!isMap(contents)) return E.left(NO_MAP)
   const problems: FileProblem[] = []
   const addProblem = (position: number, message: string): void =>
     void problems.push({ line: lineOfOffset(position), message })
@@ -186,12 +188,16 @@ export const readLimits = (
   return E.isLeft(read) ? E.left(problemText(file, read.left)) : read
 }
 
-/** The data folder in a settings file. `undefined`: the file names none, or is invalid. */
-export const dataFolderIn = (file: string, source: string): string | undefined => {
-  const read = decodeSettings(source, ({ contents }) =>
-    E.right(isMap(contents) ? contents.get('data', true) : undefined),
-  )
-  return E.isRight(read) && pitfallIn(true, read.right) === undefined ? pathOf(read.right, dirname(file)) : undefined
+/** The data folder in a settings file, or `undefined` if it names none. Left: the file may name one, but cannot be understood. */
+export const dataFolderIn = (file: string, source: string): E.Either<string, string | undefined> => {
+  const read = decodeSettings(source, ({ contents, lineAt }) => {
+    if (contents !== null && !isMap(contents)) return E.left(NO_MAP)
+    const node: unknown = contents?.get('data', true)
+    const folder = pathOf(node, dirname(file))
+    const mistake = pitfallIn(true, node) ?? (node !== undefined && folder === undefined ? ONE_VALUE : undefined)
+    return mistake === undefined ? E.right(folder) : E.left([{ line: lineAt(['data']), message: `data: ${mistake}` }])
+  })
+  return E.isLeft(read) ? E.left(problemText(file, read.left)) : read
 }
 
 /** An invalid file that has the setting counts as a project file, so that its errors are reported in subfolders too. */

@@ -75,7 +75,7 @@ hsmlab.yaml:4: there is no setting 'shoes'`,
   t.is(problems('port:'), 'hsmlab.yaml:1: port: Give exactly one value after the colon.')
   t.is(problems('nats: {a: b}'), 'hsmlab.yaml:1: nats: Give a value, or a list of values.')
   t.is(problems('port 4581'), 'hsmlab.yaml:1: lines such as "port: 4581" are expected')
-  t.regex(problems('port: 1\nport: 2'), /^hsmlab\.yaml:2: Map keys must be unique/)
+  t.regex(problems('port: 1\nport: 2'), /^hsmlab\.yaml:2: 'port' is set twice/)
 })
 
 test('no-break spaces, yes and quoted numbers are accepted', (t) => {
@@ -88,7 +88,7 @@ test('typographic quotes and variables are refused instead of becoming a folder 
   t.regex(problems('iam: “iam.json”'), /^hsmlab\.yaml:1: iam: Use straight quotation marks/)
   for (const path of ['$LAB/iam.json', 'a/${LAB}/b', '$HOME/$LAB', 'a/%LAB%', '$HOMES']) {
     t.regex(problems(`iam: ${path}`), /^hsmlab\.yaml:1: iam: hsmlab does not expand/, path)
-    t.is(dataFolderIn('/home/you/hsmlab.yaml', `data: ${path}`), undefined)
+    t.like(dataFolderIn('/home/you/hsmlab.yaml', `data: ${path}`), { _tag: 'Left' })
   }
 })
 
@@ -104,7 +104,7 @@ test('a leading ~ or $HOME expands to the home folder in every path', (t) => {
   }
   for (const [written, path] of Object.entries(paths)) {
     t.like(read(`iam: ${written}`), { right: [{ value: path }] })
-    t.is(dataFolderIn('/home/you/hsmlab.yaml', `data: ${written}`), path)
+    t.like(dataFolderIn('/home/you/hsmlab.yaml', `data: ${written}`), { right: path })
   }
 })
 

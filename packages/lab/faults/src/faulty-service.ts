@@ -73,7 +73,7 @@ const pauses = (fault: Fault, own: End): boolean => {
 const isAt = (fault: Fault, own: End): boolean => 'place' in fault && own.some((place) => place === fault.place)
 
 const slowCount = (faults: ReadonlyArray<Fault>): number =>
-  faults.filter(({ fault }) => fault === 'disk-slow' || fault === 'slow-hsm').length
+  faults.filter(({ fault }) => faultKind(fault).hsmEffect === 'slows').length
 
 const backupPercentOf = (fault: Fault, own: End): number =>
   fault.fault === 'backup' && (fault.hsm === undefined || own.includes(fault.hsm))

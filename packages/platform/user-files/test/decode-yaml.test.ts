@@ -32,3 +32,13 @@ test('booleans and numbers are read in the spellings of YAML 1.1, and in quotes'
   ])
   t.deepEqual([3, '3', '-1.5', '', '0x10', true].map(yamlNumber), [3, 3, -1.5, undefined, undefined, undefined])
 })
+
+for (const [source, line, message] of [
+  ['a: 1\n"b c": 2\nb c: 3', 3, "'b c' is set twice: remove one of them"],
+  ['a: 1\n---\nb: 2', 2, 'a second YAML document begins here: remove the "---", or split the file'],
+  ['```yaml\na: 1\n```', 1, 'this is a code fence of Markdown: remove the lines with ```'],
+] as const) {
+  test(`a syntax error has its cause and fix: ${message}`, (t) => {
+    t.deepEqual(decodeYaml(source, E.right), E.left([{ line, message }]))
+  })
+}

@@ -4,6 +4,7 @@ import {
   type CallResult,
   type ControlMethods,
   type EventSink,
+  faultKind,
   LOCAL_ERROR,
   type LocalError,
   type LocalHandlers,
@@ -33,8 +34,10 @@ const UNLIMITED: ReadonlySet<string> = new Set<keyof Handlers>([
   'verifyFiles',
 ])
 
-const isDelaying = ({ fault }: ActiveFault): boolean =>
-  fault.fault.startsWith('pause-') || fault.fault === 'disk-slow' || fault.fault === 'slow-hsm'
+const isDelaying = ({ fault: { fault } }: ActiveFault): boolean => {
+  const { isDelay, group } = faultKind(fault)
+  return isDelay === true && group !== 'network'
+}
 
 const heldUp = (faults: ReadonlyArray<ActiveFault>): LocalError => ({
   code: LOCAL_ERROR.serviceAway,

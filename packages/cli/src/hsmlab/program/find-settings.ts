@@ -9,7 +9,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
 import type { SettingsOrigin } from '@hsmlab/instance'
 
-/** `text` is Left if the file cannot be read. */
+/** `text` is Left if the file cannot be read. It then counts as a project file, so that no command runs without its settings. */
 export type SettingsFile = SettingsOrigin & Readonly<{ text: E.Either<string, string> }>
 
 /** `notices` name the files that were passed over. */
@@ -24,7 +24,7 @@ export const foldersFrom = (folder: string): ReadonlyArray<string> =>
 const open = async (file: string): Promise<SettingsFile> => {
   const text = await readNamedFile(file, undefined, { mayBeEmpty: true })
   const { isProjectFile } = await import('../settings-file.ts')
-  return { file, text, isProject: E.isRight(text) && isProjectFile(text.right) }
+  return { file, text, isProject: E.isLeft(text) || isProjectFile(text.right) }
 }
 
 const noticeOf = ({ file, text, isProject }: SettingsFile, used: SettingsFile | undefined): string => {

@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander'
+import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { finishInterruptedReset } from '@hsmlab/instance'
 import { describeSavedStates, readingEvidence, readsEvidence } from '../audit/reading-evidence.ts'
@@ -92,8 +93,14 @@ const finishReset = async (context: Context, command: Command): Promise<void> =>
   if (problem !== undefined) throw new CommandRefused(problem)
 }
 
-/** Builds `hsmlab` with all its commands. */
-export const programOf = (context: Context): Command => {
+/** No command may fall back to the default data folder, if the settings file may name another. Those with `--config` read the file themselves. */
+const refuseUnknownFolder = (context: Context, command: Command, problem: Problem | undefined): void => {
+  if (problem === undefined || command.options.some(({ long }) => long === '--config')) return
+  if (!command.opts<Common>().data && folderOf(context, command) !== undefined) throw new CommandRefused(problem)
+}
+
+/** Builds `hsmlab` with all its commands. `settingsProblem` says why the settings file gave no data folder. */
+export const programOf = (context: Context, settingsProblem?: Problem): Command => {
   const { io, print } = context
   const program = new Command('hsmlab')
     .description('AWS CloudHSM, simulated on your own machine')
@@ -109,6 +116,7 @@ export const programOf = (context: Context): Command => {
     .addHelpText('after', () => `\n${manualText()}\n${HELP}`)
     .hook('preSubcommand', (_program, group) => fitOutput(context, group))
     .hook('preAction', (_program, command) => expandPathOptions(command))
+    .hook('preAction', (_program, command) => refuseUnknownFolder(context, command, settingsProblem))
     .hook('preAction', (root, command) => directHints(context, root, command))
     .hook('preAction', (_program, command) => refuseBackup(context, command))
     .hook('preAction', (_program, command) => finishReset(context, command))
@@ -140,16 +148,20 @@ export const programOf = (context: Context): Command => {
 
 /** Runs `hsmlab` with `args`, and resolves to its exit code. */
 export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Promise<ExitCode> => {
-  const context = contextOf(io, await withDataOfSettings(io.environment), args)
+  const settled = await withDataOfSettings(io.environment)
+  const context = contextOf(io, E.isRight(settled) ? settled.right : io.environment, args)
   fitToTerminal(io.errors)
   let endWatch: (() => void) | undefined
   let data: string | undefined
   try {
-    const program = programOf(context).hook('preAction', (_program, command) => {
-      data = command.opts<Common>().data
-      const folder = WITHOUT_REQUESTS.includes(command.name()) ? undefined : folderOf(context, command)
-      if (folder !== undefined) endWatch = watchSilence(command.name(), folder, context.warn)
-    })
+    const program = programOf(context, E.isLeft(settled) ? settled.left : undefined).hook(
+      'preAction',
+      (_program, command) => {
+        data = command.opts<Common>().data
+        const folder = WITHOUT_REQUESTS.includes(command.name()) ? undefined : folderOf(context, command)
+        if (folder !== undefined) endWatch = watchSilence(command.name(), folder, context.warn)
+      },
+    )
     refuseUnknownCommand(program, args)
     await program.parseAsync([...withJoinedTimes(args)], { from: 'user' })
     return context.exit()

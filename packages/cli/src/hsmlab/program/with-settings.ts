@@ -101,14 +101,16 @@ export const limitsOfSettings = async (command: Command): Promise<E.Either<Probl
 }
 
 /**
- * Adds the data folder of the settings file to the environment, for commands that read no other setting. Mistakes in
- * the file are reported by `up`.
+ * Adds the data folder of the settings file to the environment, for commands that read no other setting. Left: the file does not show which
+ * folder it means. Its other mistakes are reported by `up`.
  */
-export const withDataOfSettings = async (environment: Environment): Promise<Environment> => {
+export const withDataOfSettings = async (environment: Environment): Promise<E.Either<Problem, Environment>> => {
   const { settings } = await findSettings(!namesData(environment))
-  if (settings === undefined) return environment
+  if (settings === undefined) return E.right(environment)
   const { file, text } = settings
-  if (E.isLeft(text)) return environment
   const { dataFolderIn } = await import('../settings-file.ts')
-  return { ...environment, HSMLAB_DATA: dataFolderIn(file, text.right) }
+  const folder = E.isLeft(text) ? text : dataFolderIn(file, text.right)
+  if (E.isRight(folder)) return E.right({ ...environment, HSMLAB_DATA: folder.right })
+  const message = `${folder.left}\nThis file may name the data folder. Correct it, or give the folder with --data.`
+  return E.left({ code: E.isLeft(text) ? 'SettingsUnreadable' : 'SettingsMalformed', message })
 }

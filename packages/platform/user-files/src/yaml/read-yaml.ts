@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Document, isNode, LineCounter, parseDocument } from 'yaml'
+import { type Document, isNode, LineCounter, parseDocument, type YAMLError } from 'yaml'
 import type { FileProblem } from '../problem.ts'
 
 /** A parsed YAML text. Lines count from 1. */
@@ -21,14 +21,21 @@ const lineIn = (document: Document, lines: LineCounter, path: ReadonlyArray<stri
   return 1
 }
 
+const messageOf = ({ code, message, pos: [start] }: YAMLError, source: string): string => {
+  const rest = source.slice(start)
+  if (code === 'DUPLICATE_KEY') return `'${/^["']?([^"':\n]*)/.exec(rest)?.[1]}' is set twice: remove one of them`
+  if (code === 'MULTIPLE_DOCS') return 'a second YAML document begins here: remove the "---", or split the file'
+  return rest.startsWith('```')
+    ? 'this is a code fence of Markdown: remove the lines with ```'
+    : (message.split('\n')[0] ?? '')
+}
+
 /** Parses YAML 1.2, which includes JSON. Fails with the first error only, because later errors mostly follow from it. */
 export const readYaml = (source: string): E.Either<FileProblem, ReadYaml> => {
   const lines = new LineCounter()
   const document = parseDocument(source, { lineCounter: lines, prettyErrors: false })
   const [first] = document.errors
-  if (first !== undefined) {
-    return E.left({ line: lines.linePos(first.pos[0]).line, message: first.message.split('\n')[0] ?? '' })
-  }
+  if (first !== undefined) return E.left({ line: lines.linePos(first.pos[0]).line, message: messageOf(first, source) })
   try {
     return E.right({
       value: document.toJS(),
