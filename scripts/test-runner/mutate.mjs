@@ -30,7 +30,8 @@ const parse = () => {
 
 const { values, positionals } = parse()
 if (values.help || positionals.length === 0) exit(values.help ? 0 : 2, HELP)
-if (!/^[1-9]\d*$/.test(values.count)) exit(2, `--count takes a whole number above 0, not "${values.count}".`)
+const count = String(values.count)
+if (!/^[1-9]\d*$/.test(count)) exit(2, `--count takes a whole number above 0, not "${count}".`)
 
 const filesOf = (name) => {
   const path = relative(root, name)
@@ -42,7 +43,7 @@ const filesOf = (name) => {
 const files = [...new Set(positionals.flatMap(filesOf))]
 const candidates = files.flatMap((file) => mutantsOf(file, values.seed)).toSorted((a, b) => (a.rank < b.rank ? -1 : 1))
 if (candidates.length === 0) exit(2, 'These sources have no condition in which to plant a bug.')
-const mutants = candidates.slice(0, Number(values.count)).map((mutant, id) => ({ ...mutant, id, tests: new Set() }))
+const mutants = candidates.slice(0, Number(count)).map((mutant, id) => ({ ...mutant, id, tests: new Set() }))
 console.error(`Drew ${mutants.length} of ${candidates.length} bugs in ${files.length} files.`)
 
 const folder = mkdtempDisposableSync(join(tmpdir(), 'hsmlab-mutants-'))
