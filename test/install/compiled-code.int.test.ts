@@ -152,6 +152,7 @@ test('programs that save at the same time leave one valid entry', async (t) => {
 
 test('the oldest files beyond 128 MiB are removed', async (t) => {
   const { folder, names, fill } = await openCache(t)
+  await mkdir(folder, { recursive: true, mode: 0o700 })
   for (const [index, name] of ['killed.tmp', 'old', 'recent'].entries()) {
     const path = join(folder, name)
     await writeFile(path, '')

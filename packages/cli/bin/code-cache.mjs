@@ -76,7 +76,7 @@ const readEntry = (path, identity) => {
   return { workMillis: content.readUInt32LE(CHECKSUM_SIZE), code: content.subarray(HEADER_SIZE) }
 }
 
-/** Removes the oldest files beyond the limit, which in time includes those of killed writers. */
+/** Removes the oldest files beyond the limit, which in time includes those of killed writers. A folder would block the entry of its name. */
 const trimFolder = (folder) => {
   const newestFirst = fs
     .readdirSync(folder)
@@ -86,7 +86,7 @@ const trimFolder = (folder) => {
   let size = 0
   for (const { name, stats } of newestFirst) {
     size += stats.size
-    if (size > FOLDER_SIZE_MAX) fs.rmSync(paths.join(folder, name), { recursive: true, force: true })
+    if (size > FOLDER_SIZE_MAX || !stats.isFile()) fs.rmSync(paths.join(folder, name), { recursive: true, force: true })
   }
 }
 
