@@ -20,14 +20,14 @@ test('actionlint accepts the workflows of the page, the repository and its examp
   const path = requireTool(t, 'actionlint')
   if (path === undefined) return
   const { createLinter } = (await import(pathToFileURL(path).href)) as Linter
-  const lint = await createLinter()
   const workflows = pageFiles().filter((file) => file.path.startsWith('.github/'))
   t.is(workflows.length, 6)
   const own = [...filesUnder('.github/workflows'), 'examples/compose/workflow.yml'].map((file) => ({
     path: file,
     text: read(file),
   }))
-  for (const file of [...workflows, ...own]) t.deepEqual(lint(file.text, file.path), [], file.path)
+  // The linter's WebAssembly can crash when one instance checks several files.
+  for (const file of [...workflows, ...own]) t.deepEqual((await createLinter())(file.text, file.path), [], file.path)
 })
 
 test('the page shows the job that hsmlab init writes', (t) => {
