@@ -111,7 +111,7 @@ test("building a release fails with the compiler's name if a compiler is missing
   const copy = await makeFolder(t)
   const take = (path: string): Promise<void> =>
     cp(join(root, path), join(copy, path), { recursive: true, filter: (from) => !from.endsWith('/dist') })
-  for (const path of ['scripts', 'packages/pkcs11-module', 'packages/jce-provider']) await take(path)
+  for (const path of ['package.json', 'scripts', 'packages/pkcs11-module', 'packages/jce-provider']) await take(path)
   await mkdir(join(copy, 'node_modules/typescript'), { recursive: true })
   const env = { PATH: await pathWith(t) }
   const release = (): Promise<CommandResult> => run(NODE, ['scripts/release/release.mjs'], { cwd: copy, env })
