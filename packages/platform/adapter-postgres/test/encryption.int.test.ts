@@ -2,12 +2,11 @@ import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
-import { findAbove } from '@hsmlab/adapter-node/local'
 import { execute, ownProgram, requireProgram } from '@hsmlab/ports/programs'
 import { SEED } from '@hsmlab/ports/seed'
 import { withOtherKey } from '../src/file-format.ts'
 
-const native = findAbove(import.meta.url, 'native')
+const native = join(import.meta.dirname, '../native')
 const SANITIZERS = ['-g', '-O1', '-fsanitize=address,undefined', '-fno-sanitize-recover']
 const SEEDS = 4
 
