@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import {
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -179,7 +180,7 @@ const copyDependencies = (stage) => {
  */
 const copyOwnLibraries = (stage) => {
   for (const dist of C_PACKAGES.map((name) => `packages/${name}/dist`)) {
-    for (const name of readdirSync(join(root, dist)).filter((each) => /\.(so|dylib|dll|exe)$/.test(each)))
+    for (const name of globSync('*.{so,dylib,dll,exe}', { cwd: join(root, dist) }))
       cpSync(join(root, dist, name), join(stage, dist, 'ready-made', HERE, name), { force: false })
   }
 }

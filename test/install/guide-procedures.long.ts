@@ -59,7 +59,7 @@ test.serial('a profile reports OAEP in the engine and ECDSA with SHA-1', async (
   const script = `${PROGRAMS_ON_PATH}
     export CLIENT=$PWD/client OPENSSL_ENGINES=$PWD/client/engines
     hsmlab install-client --prefix "$CLIENT" && bash '${SCRIPT}' known_issues`
-  const result = await home.hsmlab('run', '--profile', '--json', '--', 'sh', '-c', script)
+  const result = await home.hsmlab('run', '--no-strict', '--profile', '--json', '--', 'sh', '-c', script)
   t.is(result.status, 0, result.text)
   const profile = JSON.parse(result.stderr.trim().split('\n').at(-1) ?? '') as Profile
   const warnings = profile.verdict === 'warnings' ? profile.warnings.filter(({ rule }) => rule === 'not-strict') : []
