@@ -123,7 +123,7 @@ test.serial("a project imports and requires 'hsmlab/testing', with its types", a
   t.regex(await readFile(join(folder, 'suite.cjs'), 'utf8'), /require\("hsmlab\/testing"\)/)
 })
 
-test.serial('every example of hsmlab/testing in the manual compiles as strict TypeScript', async (t) => {
+test.serial('every example of hsmlab/testing in the manual passes the type check', async (t) => {
   const vitest = requireTool(t, 'vitest')
   if (vitest === undefined) return
   const { folder, done } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@26.6.13')
