@@ -36,5 +36,6 @@ export {
   hasAddress,
   type KnownAddress,
 } from './choose-cluster.ts'
+export { hexDigest } from './derived-id.ts'
 export { eniAddress, isHsmAddress } from './hsm-address.ts'
 export { KEY_STORE_NEEDS } from './key-store-needs.ts'

@@ -46,12 +46,14 @@ export const userItems = (within: string, hsms: ReadonlyArray<HsmState>): Readon
 /** `CKA_WRAP_WITH_TRUSTED` is `wrap-with-trusted` in CloudHSM CLI, and `CKO_SECRET_KEY` is `secret-key`. */
 export const cliName = (constant: string): string => constant.slice('CKA_'.length).toLowerCase().replaceAll('_', '-')
 
-export const keyItem = (within: string, record: KeyRecord): Item => {
-  const { handle, owner, fixed } = record
+type KeyAttributes = Item['fields'] &
+  Readonly<Record<'label' | 'algorithm' | 'class' | 'owner' | 'id', string> & { 'shared-users': ReadonlyArray<string> }>
+
+export const keyFields = (record: KeyRecord): KeyAttributes => {
+  const { owner, fixed } = record
   const { CKA_LABEL, CKA_ID, ...attributes } = record.mutable
-  const label = labelText(CKA_LABEL)
-  const fields = {
-    label,
+  return {
+    label: labelText(CKA_LABEL),
     algorithm: hsmAlgorithm(record.fixed).name,
     class: cliName(fixed.CKA_CLASS),
     owner,
@@ -60,9 +62,13 @@ export const keyItem = (within: string, record: KeyRecord): Item => {
     'shared-users': sharedWith(record),
     ...(fixed.quorum && { 'use-quorum': fixed.quorum.use, 'manage-quorum': fixed.quorum.manage }),
   }
+}
+
+export const keyItem = (within: string, record: KeyRecord): Item => {
+  const [{ handle, fixed }, fields] = [record, keyFields(record)]
   const { CKA_TOKEN, CKA_CHECK_VALUE, CKA_EC_POINT, CKA_MODULUS } = fixed
   const material = CKA_EC_POINT ?? CKA_MODULUS ?? CKA_CHECK_VALUE ?? `${handle} ${record.generation}`
-  return { kind: 'key', id: handleText(handle), within, name: label, fields, ...(CKA_TOKEN && { material }) }
+  return { kind: 'key', id: handleText(handle), within, name: fields.label, fields, ...(CKA_TOKEN && { material }) }
 }
 
 /** The keys that the HSMs have once they are synchronized. */

@@ -29,7 +29,7 @@ export const listedEvent = (
     const named = keys.getOrInsertComputed(key, () => names.named(key, clusterId))
     return namedKeyText(named)
   }
-  const plain = describe(event, { keyText, inRegion, at, by, replaced: entry.sightings?.[0]?.replaced })
+  const plain = describe(event, { keyText, inRegion, at, clusterId, by, replaced: entry.sightings?.[0]?.replaced })
   const description = remark === undefined ? plain : { ...plain, text: plain.text + remark }
   const [atMicros, type] = [inRegion(at), event.type]
   return { log, position, atMicros, type, description, keys: [...keys.values()], reference, clusterId, zone, by }

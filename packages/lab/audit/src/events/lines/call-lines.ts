@@ -5,12 +5,12 @@ import { programName } from '@hsmlab/operator-api'
 import { keyArnsOf } from '../../actions/call-action.ts'
 import { callerOf } from '../../actions/caller.ts'
 import { hexOf, labelText } from '../../keys/hsm-key.ts'
-import { type AnyEvent, type Description, type LineContext, lineTable } from './line.ts'
+import { type AnyEvent, type LineContext, lineTable } from './line.ts'
 
 export type CallEvent = Readonly<{ type: TrailRecord['eventType']; record: TrailRecord }>
 
 /** The parameters and the response of a call are left out. CloudTrail's own API returns them. */
-const callLine = (event: AnyEvent, { keyText }: LineContext): Description => {
+const callLine = (event: AnyEvent, { keyText }: LineContext) => {
   const { record } = event as CallEvent
   const { eventID, eventSource, eventName, awsRegion, errorCode } = record
   const caller = callerOf(record).by
@@ -27,7 +27,7 @@ export const AWS_CALL_LINES = lineTable<Pick<CallEvent, 'type'>>({ routine: ['Aw
   AwsServiceEvent: callLine,
 })
 
-const missLine = (miss: Miss, { keyText }: LineContext): Description => {
+const missLine = (miss: Miss, { keyText }: LineContext) => {
   const { clusterId, user, program, script, operation, count, handle } = miss
   const label = miss.label && labelText(miss.label as Base64)
   const id = miss.id && `0x${hexOf(miss.id as Base64)}`

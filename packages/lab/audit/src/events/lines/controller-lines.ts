@@ -1,9 +1,9 @@
 import type { ControlEvent } from '@hsmlab/domain/cluster'
 import { spanText } from '../../format.ts'
 import { degradationText } from '../../replay/degradation-text.ts'
-import { type Description, lineTable } from './line.ts'
+import { lineTable } from './line.ts'
 
-export const timeMovedLine = ({ aheadMicros }: Readonly<{ aheadMicros: number }>): Description => ({
+export const timeMovedLine = ({ aheadMicros }: Readonly<{ aheadMicros: number }>) => ({
   text: `clock moved forward, now ${spanText(aheadMicros) || 'less than a second'} ahead`,
   data: { aheadMicros },
 })

@@ -1,11 +1,13 @@
 import { handleText, type KeyHandle } from '@hsmlab/domain'
-import { HSM_RETURN, type HsmEvent, type KeyRecord, type KeySource, sharedWith } from '@hsmlab/domain/hsm'
+import { HSM_RETURN, type HsmEvent, type KeyRecord, type KeySource, latestStamp, sharedWith } from '@hsmlab/domain/hsm'
 import { changeText } from '../../actions/hsm-key-actions.ts'
-import { keyItem } from '../../diff/cluster-items.ts'
+import { keyFields } from '../../diff/cluster-items.ts'
+import type { FieldValue } from '../../diff/item.ts'
 import { keyEventText, supersededText } from '../../key-life/key-event-text.ts'
 import { type KeyEvent, keyEventOf } from '../../key-life/key-event.ts'
 import { changesOf } from '../../keys/hsm-key.ts'
-import { type Description, type LineContext, lineTable } from './line.ts'
+import { accountChangeId, entryChangeId } from './change-id.ts'
+import { type LineContext, lineTable } from './line.ts'
 
 const ARRIVALS: Readonly<Record<KeySource, string>> = {
   client: 'replicated',
@@ -30,8 +32,10 @@ const updateText = (replaced: KeyRecord, record: KeyRecord): string => {
   return changes.join(', ')
 }
 
-const keyChangeText = (change: KeyEvent, { keyText, by, replaced }: LineContext, record?: KeyRecord): string => {
-  const who = by === undefined ? '' : ` by ${by}`
+const byText = ({ by }: LineContext): string => (by === undefined ? '' : ` by ${by}`)
+
+const keyChangeText = (change: KeyEvent, context: LineContext, record?: KeyRecord): string => {
+  const [{ keyText, replaced }, who] = [context, byText(context)]
   if (change._tag === 'Deleted' || change._tag === 'CertificateDeleted') return DELETIONS[change.source] + who
   const update = replaced && record && updateText(replaced, record)
   if (change._tag === 'Inserted') {
@@ -46,36 +50,89 @@ const keyChangeText = (change: KeyEvent, { keyText, by, replaced }: LineContext,
   return `${what} ${detail}${'owner' in change ? '' : who}`
 }
 
-/** An event of a key has the fields of `replay --diff`. */
-const keyLine = (event: HsmEvent, context: LineContext, handle: KeyHandle, record?: KeyRecord): Description => {
+type EventOf<Type> = Extract<HsmEvent, { type: Type }>
+
+const keyLine = <Data>(
+  event: Extract<HsmEvent, { session: number }>,
+  context: LineContext,
+  handle: KeyHandle,
+  moreData: () => Data,
+  record?: KeyRecord,
+) => {
   const key = context.keyText(handle)
   const change = keyEventOf({ event }, handle)
   return {
     text: change === undefined ? key : `${key} ${keyChangeText(change, context, record)}`,
     // Most listings are text, and the attributes cost more than the rest of the line.
     get data() {
-      return {
-        keyReference: handleText(handle),
-        ...('source' in event && { source: event.source }),
-        ...('origin' in event && { origin: event.origin.by }),
-        ...(record && { generation: record.generation, attributes: keyItem('', record).fields }),
-        ...('session' in event && { session: event.session }),
-      }
+      return { keyReference: handleText(handle), ...moreData(), session: event.session }
     },
   }
 }
 
-const ofRecord = (event: Extract<HsmEvent, { record: KeyRecord }>, context: LineContext): Description =>
-  keyLine(event, context, event.record.handle, event.record)
+/** A key after the event, with the fields of `replay --diff`. */
+const keyState = (record: KeyRecord, context: LineContext) => ({
+  changeId: entryChangeId(record, context),
+  generation: record.generation,
+  stamp: latestStamp(record) ?? '',
+  attributes: keyFields(record),
+})
 
-const ofHandle = (event: Extract<HsmEvent, { handle: KeyHandle }>, context: LineContext): Description =>
-  keyLine(event, context, event.handle)
+/** `null` stands for an attribute that the key does not have. */
+type AttributeChange = Readonly<{ attribute: string; old: FieldValue | null; new: FieldValue | null }>
 
-const ofTombstone = (event: Extract<HsmEvent, { tombstone: unknown }>, context: LineContext): Description =>
-  keyLine(event, context, event.tombstone.handle)
+/** `changes` is missing if the HSM did not have the key. */
+const changedState = (record: KeyRecord, context: LineContext) => {
+  const state = keyState(record, context)
+  const [before, after] = [context.replaced && keyFields(context.replaced), state.attributes]
+  const changes =
+    before &&
+    Object.keys({ ...before, ...after })
+      .filter((name) => JSON.stringify(before[name]) !== JSON.stringify(after[name]))
+      .map((attribute): AttributeChange => ({
+        attribute,
+        old: before[attribute] ?? null,
+        new: after[attribute] ?? null,
+      }))
+  return { ...state, ...(changes && { changes }) }
+}
+
+const ofRecord = <Data>(event: Extract<HsmEvent, { record: KeyRecord }>, context: LineContext, data: () => Data) =>
+  keyLine(event, context, event.record.handle, data, event.record)
+
+const ofPair = (event: EventOf<'KeyPairGenerated'>, context: LineContext) => {
+  const { privateRecord, publicRecord } = event
+  const data = () => ({
+    ...keyState(privateRecord, context),
+    publicKey: { keyReference: handleText(publicRecord.handle), ...keyState(publicRecord, context) },
+  })
+  return keyLine(event, context, privateRecord.handle, data, privateRecord)
+}
+
+const ofHandle = (event: Extract<HsmEvent, { handle: KeyHandle }>, context: LineContext) =>
+  keyLine(event, context, event.handle, () => ({}))
+
+const ofEntry = (event: EventOf<'KeyDeleted' | 'CertificateStored' | 'CertificateDeleted'>, context: LineContext) => {
+  const entry = 'record' in event ? event.record : event.tombstone
+  const { handle, generation } = entry
+  return keyLine(event, context, handle, () => ({
+    source: event.source,
+    changeId: entryChangeId(entry, context),
+    generation,
+  }))
+}
+
+const ofAccount = (
+  event: EventOf<'UserCreated' | 'UserDeleted' | 'PasswordChanged'>,
+  context: LineContext,
+  text: string,
+) => ({
+  text: text + byText(context),
+  data: { username: event.username, role: event.role, session: event.session, ...accountChangeId(event, context) },
+})
 
 /** The name of an unknown user is left out, because people type passwords in its place. */
-const ofRefusedLogin = (event: Extract<HsmEvent, { type: 'LoginRefused' }>, { by }: LineContext): Description => {
+const ofRefusedLogin = (event: EventOf<'LoginRefused'>, { by }: LineContext) => {
   const { username, role, hsmReturn, session } = event
   const where = by === undefined || by === username ? '' : ` in a session of ${by}`
   return hsmReturn === HSM_RETURN.userUnknown
@@ -107,7 +164,10 @@ export const HSM_LINES = lineTable<HsmEvent>({
   MembershipInstalled: 'membership {membershipVersion} installed',
   BackupTaken: '{backupId} taken',
   BackupRestoreStarted: 'restore from {backupId} started',
-  UserRestored: 'user {username} restored',
+  UserRestored: (event, context) => ({
+    text: `user ${event.username} restored`,
+    data: { username: event.username, role: event.role, ...accountChangeId(event, context) },
+  }),
   BackupRestoreFinished: 'restore from {backupId} finished',
   HsmZeroized: 'HSM zeroized with everything that was on it',
   ChannelOpened: 'session {session} opened',
@@ -117,25 +177,33 @@ export const HSM_LINES = lineTable<HsmEvent>({
   CommandRefused: '{opcode}[ by {by}][ for user {user.username}][ on {keyHandle}] refused with {code}',
   LoggedOut: '{username} logged out, session {session}',
   ApplicationFinalized: 'session {session} of {username} closed',
-  UserCreated: 'user {username} created as {role}[ by {by}]',
-  UserDeleted: 'user {username} deleted[ by {by}]',
-  PasswordChanged: 'password of {username} changed[ by {by}]',
+  UserCreated: (event, context) => ofAccount(event, context, `user ${event.username} created as ${event.role}`),
+  UserDeleted: (event, context) => ofAccount(event, context, `user ${event.username} deleted`),
+  PasswordChanged: (event, context) => ofAccount(event, context, `password of ${event.username} changed`),
   HandlesReserved: 'key handles reserved up to {upTo}',
-  KeyGenerated: ofRecord,
-  KeyPairGenerated: (event, context) => keyLine(event, context, event.privateRecord.handle, event.privateRecord),
+  KeyGenerated: (event, context) => ofRecord(event, context, () => keyState(event.record, context)),
+  KeyPairGenerated: ofPair,
   SessionKeyGenerated: ofHandle,
-  SessionKeyPairGenerated: (event, context) => keyLine(event, context, event.privateHandle),
-  KeyCreated: ofRecord,
-  SessionKeyCreated: ofHandle,
+  SessionKeyPairGenerated: (event, context) =>
+    keyLine(event, context, event.privateHandle, () => ({
+      publicKey: { keyReference: handleText(event.publicHandle) },
+    })),
+  KeyCreated: (event, context) =>
+    ofRecord(event, context, () => ({ origin: event.origin.by, ...keyState(event.record, context) })),
+  SessionKeyCreated: (event, context) => keyLine(event, context, event.handle, () => ({ origin: event.origin.by })),
   KeyWrapped: ofHandle,
   SessionKeyDestroyed: ofHandle,
   KeyExtracted: ofHandle,
-  KeyInserted: ofRecord,
-  KeyChanged: ofRecord,
-  KeyDeleted: ofTombstone,
-  CertificateStored: (event, context) => keyLine(event, context, event.record.handle),
-  CertificateDeleted: ofTombstone,
-  UserReplicated: 'user {user.username} replicated from another cluster as {user.role}[ by {by}]',
+  KeyInserted: (event, context) =>
+    ofRecord(event, context, () => ({ source: event.source, ...changedState(event.record, context) })),
+  KeyChanged: (event, context) => ofRecord(event, context, () => changedState(event.record, context)),
+  KeyDeleted: ofEntry,
+  CertificateStored: ofEntry,
+  CertificateDeleted: ofEntry,
+  UserReplicated: ({ user, session }, context) => ({
+    text: `user ${user.username} replicated from another cluster as ${user.role}${byText(context)}`,
+    data: { user: { username: user.username, role: user.role }, session, ...accountChangeId(user, context) },
+  }),
   QuorumTokenIssued: 'quorum token for the service {service} issued to {username}',
   QuorumTokenApproved: [
     'quorum token of {username} for the service {service}[ on {key}] approved[ by {approvers}]',

@@ -19,6 +19,8 @@ export interface LineContext {
   readonly inRegion: (micros: number) => number
   /** The time of the event's record, on the clock of its log, in microseconds. */
   readonly at?: number
+  /** The cluster of the event's HSM. */
+  readonly clusterId?: string | undefined
   /** The HSM user who was logged in on the event's session. */
   readonly by?: string | undefined
   /** The record that the event's key had on its HSM before. */
