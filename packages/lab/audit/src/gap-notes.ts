@@ -1,6 +1,7 @@
 import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import { timeText } from './format.ts'
 import { isUsesLog } from './logs/log-identity.ts'
+import { MACHINE } from './replay/clock-errors.ts'
 
 type Times = Readonly<{ fromMicros?: number | undefined; toMicros?: number | undefined }>
 type Gap = Times & Readonly<{ log: string; why: string; isMisdated?: true }>
@@ -13,7 +14,7 @@ export const periodText = ({ fromMicros, toMicros }: Times): string =>
 export const gapNotes = ({ gaps = [] }: Readonly<{ gaps?: ReadonlyArray<Gap> | undefined }>): ReadonlyArray<string> =>
   gaps.map(
     ({ log, why, isMisdated, ...span }) =>
-      `INCOMPLETE: ${log} ${isMisdated ? 'has misdated records' : 'has a gap'}. ${periodText(span)}. ${why}`,
+      `INCOMPLETE: ${log === MACHINE ? 'This machine' : log} ${isMisdated ? 'has misdated records' : 'has a gap'}. ${periodText(span)}. ${why}`,
   )
 
 const shortPeriodText = ({ fromMicros = 0, toMicros }: Times): string => {

@@ -11,6 +11,7 @@ import { type ActiveFault, type Diagnosis, type Fault, type OutageCause, placesN
 import type { Clock } from '@hsmlab/ports'
 import { type Journal, memoryJournal } from '../journal/journal.ts'
 import { CONFIRMATION_MILLIS, outageRecorder } from '../journal/outage-recorder.ts'
+import { CLOCK_CHANGE_MICROS_MIN } from '../journal/state.ts'
 import { diagnose } from './diagnose.ts'
 import {
   isActivated,
@@ -111,14 +112,23 @@ export const startMonitor = (deps: MonitorDeps): Monitor<RawDiagnosis> => {
   let known: LastKnown = { hsms: [] }
   let latest: Round | undefined
   let [started, running, isClosed] = [0, 0, false]
-  let aliveMicros = clock.wallMicros()
+  let [aliveMicros, aliveMillis] = [clock.wallMicros(), clock.monotonicMillis()]
   let [requests, ticksAfterRequest] = [requestCount?.(), requestCount === undefined ? 0 : 1]
   let cancelExtraRound: (() => void) | undefined
   let cancelLinkWatch: (() => void) | undefined
 
   const checkForStall = (): void => {
     const [fromMicros, toMicros] = [aliveMicros, clock.wallMicros()]
-    aliveMicros = toMicros
+    const expectedMicros = Math.round(fromMicros + (clock.monotonicMillis() - aliveMillis) * 1000)
+    ;[aliveMicros, aliveMillis] = [toMicros, clock.monotonicMillis()]
+    if (Math.abs(toMicros - expectedMicros) >= CLOCK_CHANGE_MICROS_MIN) {
+      // The clock changed at some time since the last check.
+      const change =
+        toMicros < expectedMicros
+          ? { fromMicros: expectedMicros, toMicros: toMicros - (expectedMicros - fromMicros) }
+          : { fromMicros, toMicros }
+      journal.record({ type: 'ClockChanged', ...change }, fromMicros)
+    }
     if (toMicros - fromMicros < STALL_MICROS) return
     journal.record({ type: 'OperatorStalled', fromMicros, toMicros }, fromMicros)
     outages.noteStall(toMicros)

@@ -55,6 +55,8 @@ export const operatorEventText = (event: OperatorEvent, timeText: (micros: numbe
       return 'operator stopped; not observed from here on'
     case 'OperatorStalled':
       return `operator was paused or stalled; not observed for ${secondsText(event.toMicros - event.fromMicros)}, until ${timeText(event.toMicros)}`
+    case 'ClockChanged':
+      return `the machine's clock ${event.toMicros < event.fromMicros ? 'was set back' : 'jumped forward, or the machine slept,'} from ${timeText(event.fromMicros)} to ${timeText(event.toMicros)}`
     case 'FaultInjected': {
       const duration = event.forMillis === undefined ? '' : ` for ${secondsText(event.forMillis * 1000)}`
       return `fault ${event.id}: ${faultArguments(event.fault)}, injected by ${SOURCE_LABELS[event.source]}${duration}`

@@ -16,6 +16,8 @@ const EVENTS = {
   OperatorStopped: t.strict({}),
   /** The operator's process did not run in this period, although it had not ended. */
   OperatorStalled: t.strict({ fromMicros: t.number, toMicros: t.number }),
+  /** The machine's clock went from one time to the other while the operator ran. A sleep of the machine looks like a jump forward. */
+  ClockChanged: t.strict({ fromMicros: t.number, toMicros: t.number }),
 
   /** Repeats an id if an active fault is injected again. Only an instantaneous fault has `toMicros`. */
   FaultInjected: struct(

@@ -1,6 +1,7 @@
 import type { Fact } from '@hsmlab/event-sourcing'
 import type { StateFold } from '@hsmlab/event-store'
 import {
+  type ClockChange,
   faultArguments,
   injectorOf,
   type RecordedFault,
@@ -26,7 +27,11 @@ export type JournalState = {
   isRunning: boolean
   lastMicros: number
   isApart?: boolean
+  clockChanges?: ClockChange[]
 }
+
+/** Smaller corrections of the machine's clock are not recorded. */
+export const CLOCK_CHANGE_MICROS_MIN = 1_000_000
 
 const isActive = ({ endedMicros }: RecordedFault): boolean => endedMicros === undefined
 const isOpen = ({ toMicros }: RecordedOutage): boolean => toMicros === undefined
@@ -96,6 +101,13 @@ const addFault = (
   if (toMicros === undefined) activeFaults.push(entry)
 }
 
+/** The log's time stands still while the clock catches up, so each start in that period sees the same change again. */
+const addClockChange = (state: JournalState, { fromMicros, toMicros }: ClockChange): void => {
+  const changes = (state.clockChanges ??= [])
+  if (!changes.some((each) => each.fromMicros >= fromMicros && each.toMicros <= toMicros && toMicros < fromMicros))
+    changes.push({ fromMicros, toMicros })
+}
+
 const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void => {
   if ('isApart' in event && event.isApart !== undefined) state.isApart = event.isApart
   switch (event.type) {
@@ -105,6 +117,8 @@ const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void =>
     case 'OperatorStarted': {
       const { type: _, ...period } = event
       state.isRunning = true
+      if (state.lastMicros - period.toMicros >= CLOCK_CHANGE_MICROS_MIN)
+        addClockChange(state, { fromMicros: state.lastMicros, toMicros: period.toMicros })
       endObservation(state, period.isStartUnknown ? period.toMicros : period.fromMicros)
       return void state.unobserved.push(period)
     }
@@ -113,6 +127,8 @@ const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void =>
       return endObservation(state, at)
     case 'OperatorStalled':
       return void state.unobserved.push({ fromMicros: event.fromMicros, toMicros: event.toMicros, isStall: true })
+    case 'ClockChanged':
+      return addClockChange(state, event)
     case 'FaultInjected':
       return addFault(state, event)
     case 'FaultEnded': {
@@ -158,6 +174,7 @@ export const journalFold = (entriesMax: number): StateFold<JournalState, Operato
     dropOldest(state.faults, entriesMax, (fault) => !isActive(fault))
     dropOldest(state.outages, entriesMax, (outage) => !isOpen(outage))
     dropOldest(state.unobserved, entriesMax, () => true)
+    dropOldest(state.clockChanges ?? [], entriesMax, () => true)
     return state
   },
   facts: operatorFacts,

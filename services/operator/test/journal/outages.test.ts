@@ -196,6 +196,16 @@ test('a stall of the operator is not observed, and the links that it has broken 
   )
 })
 
+test("a change of the machine's clock is recorded once, with all times that occur twice", async (t) => {
+  const { clock, counts, journal } = start(true)
+  await clock.advance(3000)
+  t.is(journal.history().clockChanges, undefined)
+  const changedMicros = clock.wallMicros()
+  counts.skippedMicros = -20e6
+  await clock.advance(10_000)
+  t.deepEqual(journal.history().clockChanges, [{ fromMicros: changedMicros + 1e6, toMicros: changedMicros - 21e6 }])
+})
+
 test('in one process, a request is followed by a round, and an idle instance runs none', async (t) => {
   const { clock, harms, counts, journal, outages } = start(true)
   await clock.advance(10_000)

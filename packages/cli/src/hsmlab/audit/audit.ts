@@ -2,12 +2,14 @@ import { existsSync, statSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
+  auditClockGaps,
   auditRecords,
   auditReportText,
   type AuditSelection,
   evidenceItems,
   evidenceVerdict,
   followAudit,
+  gapNotes,
   type Period,
   spanText,
   verifyAudit,
@@ -45,6 +47,9 @@ export const auditShow = async (
   const records = await whileReading(errors, (progress) => auditRecords(instance, selection, period, progress))
   if (E.isLeft(records)) return records
   records.right.forEach(auditPrinter(print, json, selection.hsmId !== undefined))
+  const gaps = await auditClockGaps(instance, period, records.right)
+  if (E.isLeft(gaps)) warn(`It is unknown whether a clock was changed. ${gaps.left.message}`)
+  else gapNotes({ gaps: gaps.right }).forEach(warn)
   await warnOfClock(instance, warn)
   await warnOfResets(instance, warn)
   return E.right(EXIT.done)

@@ -4,6 +4,7 @@ import {
   type BrokenLog,
   briefReplayText,
   failsView,
+  gapNotes,
   type HistoryPoint,
   replayDiff,
   type ReplayedInstance,
@@ -49,7 +50,7 @@ const showState = async (
   if (E.isLeft(state)) return state
   const view = key === undefined ? E.right(wholeState(state.right)) : await keyState(instance, state.right, key)
   if (E.isLeft(view)) return view
-  const { atMicros, history, unknown, disruptions } = state.right
+  const { atMicros, history, unknown, disruptions, gaps } = state.right
   // Position 0 is before the first event, and has no time.
   const moment = at === undefined || atMicros === 0 ? undefined : { atMicros, ...clock }
   const json = (): object => ({
@@ -57,9 +58,10 @@ const showState = async (
     ...view.right.json(),
     ...(unknown.length > 0 && { unknown }),
     ...(moment && { disruptions }),
+    ...(gaps.length > 0 && { gaps }),
   })
   const text = (): string =>
-    `${moment === undefined ? '' : `${momentText(moment)}\n\n${disruptionsText(disruptions)}\n\n`}${view.right.text()}`
+    `${moment === undefined ? '' : `${[momentText(moment), ...gapNotes({ gaps })].join('\n')}\n\n${disruptionsText(disruptions)}\n\n`}${view.right.text()}`
   const isIncomplete =
     unknown.length > 0 ||
     (moment !== undefined && ['unreadable', 'records-lost'].includes(disruptions.unknown?.reason ?? ''))

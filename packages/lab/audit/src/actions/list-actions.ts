@@ -23,8 +23,10 @@ import type { WholeKey } from '../keys/find-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { firstMicrosOf } from '../keys/material.ts'
 import { sinkGaps } from '../keys/sink-gaps.ts'
+import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { resetsOf } from '../open/resets.ts'
+import { watchClocks } from '../replay/clock-watch.ts'
 import { clockOf } from '../replay/moment.ts'
 import { isWithin, type Span } from '../replay/when.ts'
 import { type Action, byTime, type Coverage } from './action.ts'
@@ -81,6 +83,11 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
   const concernsHsms = key === undefined || key.hsm.length > 0
   const concernsKms = key === undefined || key.kms !== undefined
   const coverages = [await visitAwsActions(), concernsHsms ? counted : FULL_COVERAGE]
+  // CloudTrail marks its own wrong times.
+  const usesLog = (log: string): boolean =>
+    concernsHsms && (isUsesLog(log) || (log === 'controller' && key === undefined))
+  const clocks = await watchClocks(logs, index.moves, { bounds: [span.fromMicros, span.toMicros], usesLog })
+  for (const { reference, atMicros } of actions) clocks.see(reference.slice(0, reference.indexOf('/')), atMicros)
   return {
     actions: actions.sort(byTime),
     usesCountedSinceMicros: counted.usesCountedSinceMicros,
@@ -89,7 +96,8 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
       .flatMap(({ gaps }) => gaps)
       .concat(concernsHsms ? sinkGaps(logs, index.moves) : [])
       .filter(({ toMicros, isMisdated }) => isMisdated === true || toMicros >= bornMicros)
-      .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1)),
+      .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1))
+      .concat(clocks.gaps()),
     broken: [
       ...index.broken.filter(({ departure }) => (departure?.atMicros ?? Infinity) >= bornMicros),
       ...coverages.flatMap(({ broken }) => broken),

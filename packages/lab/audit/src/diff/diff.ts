@@ -12,7 +12,8 @@ import type { LogGap } from '../actions/action.ts'
 import { trailGaps } from '../actions/trail-gaps.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { withLogs } from '../open/with-logs.ts'
+import { withAllLogs } from '../open/with-logs.ts'
+import { clockGapsAt } from '../replay/clock-watch.ts'
 import { type BrokenLog, withDepartures, withWitnesses } from '../replay/departures.ts'
 import { hsmFold, unreadableRecord } from '../replay/fold.ts'
 import { momentOf, type HistoryPoint } from '../replay/history-point.ts'
@@ -115,9 +116,11 @@ export const diffIn = async (
       message: `FROM (${one}) is later than TO (${other}). Name the earlier moment first.`,
     })
   }
-  const gaps = (await trailGaps(logs)).gaps.filter(
+  const ofCalls = (await trailGaps(logs)).gaps.filter(
     (gap) => gap.isMisdated === true && gap.fromMicros <= toMicros && gap.toMicros > fromMicros,
   )
+  const bounds = [from && fromMicros, to && toMicros]
+  const gaps = [...ofCalls, ...(await clockGapsAt(logs, bounds, (log) => log === 'controller'))]
   return E.right({
     fromMicros,
     toMicros,
@@ -134,4 +137,4 @@ export const replayDiff = (
   instance: InstanceAddress,
   from: HistoryPoint | undefined,
   to: HistoryPoint | undefined,
-): AsyncResult<Diff> => withLogs(instance, (logs) => diffIn(logs, from, to))
+): AsyncResult<Diff> => withAllLogs(instance, (logs) => diffIn(logs, from, to))

@@ -3,9 +3,11 @@ import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { ControlPlane } from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/operator-api'
+import type { LogGap } from '../actions/action.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { stoppingEarly } from '../logs/stopping-early.ts'
 import { stateLogs, withAllLogs } from '../open/with-logs.ts'
+import { clockGapsAt } from '../replay/clock-watch.ts'
 import { type Disruptions, disruptionsAt } from '../replay/fault-history.ts'
 import type { HistoryPoint } from '../replay/history-point.ts'
 import { type History, replayAll } from '../replay/history.ts'
@@ -60,10 +62,11 @@ export const stateIn = async (logs: Logs, place?: HistoryPoint): AsyncResult<Rep
 export const stateAt = (
   instance: InstanceAddress,
   place?: HistoryPoint,
-): AsyncResult<ReplayedInstance & Readonly<{ disruptions: Disruptions }>> =>
+): AsyncResult<ReplayedInstance & Readonly<{ disruptions: Disruptions; gaps: ReadonlyArray<LogGap> }>> =>
   withAllLogs(instance, async (logs) => {
     const state = await stateIn(stateLogs(place === undefined ? logs : stoppingEarly(logs)), place)
-    return E.isLeft(state)
-      ? state
-      : E.right({ ...state.right, disruptions: await disruptionsAt(logs, place && state.right.atMicros) })
+    if (E.isLeft(state)) return state
+    const atMicros = place && state.right.atMicros
+    const [disruptions, gaps] = [await disruptionsAt(logs, atMicros), await clockGapsAt(logs, [atMicros])]
+    return E.right({ ...state.right, disruptions, gaps })
   })

@@ -8,11 +8,13 @@ import { trailGaps } from '../actions/trail-gaps.ts'
 import { backupsIn } from '../keys/backups.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import { sinkGaps } from '../keys/sink-gaps.ts'
+import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { resetsOf } from '../open/resets.ts'
 import { foldLog } from '../replay/fold.ts'
 import { momentOf, type HistoryPoint } from '../replay/history-point.ts'
+import { clockGapsAt } from '../replay/clock-watch.ts'
 import { clockOf, type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import { sharedBackupsIn } from './backup-facts.ts'
 import { withDiscardedUses } from './discarded-uses.ts'
@@ -69,7 +71,8 @@ export const factsIn = async (
   const kms = await kmsFactsIn(logs, index, end, end?.machineMicros ?? cutMicros)
   const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
   const callGaps = trail.gaps.filter(({ fromMicros }) => fromMicros <= (end?.regionMicros ?? Infinity))
-  const gaps = [...uses.gaps, ...callGaps, ...sinkGaps(logs, index.moves)]
+  const misdated = await clockGapsAt(logs, [end?.regionMicros], (log) => log === 'controller' || isUsesLog(log))
+  const gaps = [...uses.gaps, ...callGaps, ...sinkGaps(logs, index.moves), ...misdated]
   const areCallsRead = trail.broken.length === 0 && !kms.broken.some(({ log }) => log === EVENTS_LOG)
   const keyFactsOf = hsmKeyFactsIn(index, uses)
 

@@ -3,10 +3,12 @@ import { connectControl, type ControlClient, type InstanceAddress } from '@hsmla
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { type AsyncResult, LOCAL_ERROR } from '@hsmlab/operator-api'
+import type { LogGap } from '../actions/action.ts'
 import type { Progress } from '../logs/progress.ts'
-import { withLogs } from '../open/with-logs.ts'
+import { withAllLogs, withLogs } from '../open/with-logs.ts'
+import { watchClocks } from '../replay/clock-watch.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
-import { isWithin, type Period, spanOf } from '../replay/when.ts'
+import { isWithin, microsOf, type Period, spanOf } from '../replay/when.ts'
 import { byTime } from './by-time.ts'
 import { type AuditSelection, collectAudit, keptAudit, namingSink } from './kept-audit.ts'
 
@@ -43,6 +45,21 @@ export const auditRecords = async (
     byTime(kept.right.records.filter((chained) => isSelected(selection, chained) && isInPeriod.right(chained))),
   )
 }
+
+/** The changes of a clock that affect the result of `auditRecords`. */
+export const auditClockGaps = (
+  instance: InstanceAddress,
+  period: Period,
+  records: ReadonlyArray<ChainedAuditRecord>,
+): AsyncResult<ReadonlyArray<LogGap>> =>
+  withAllLogs(instance, async (logs) => {
+    const moves = await timeMovesIn(logs)
+    const bounds = [period.from, period.to].map((when) => (when === undefined ? undefined : microsOf(when, moves)))
+    const clocks = await watchClocks(logs, moves, { bounds, isRaw: true })
+    for (const { record } of records)
+      clocks.see(record.hsmId, momentAtMachineTime(moves, record.timeMicros).regionMicros)
+    return E.right(clocks.gaps())
+  })
 
 export type AuditFollower = Readonly<{
   /** The number of existing records to deliver first. */

@@ -1,9 +1,12 @@
 import type { JSX } from 'preact'
-import { clockNotes } from '@hsmlab/audit/replay'
+import { clockErrors, clockNotes, isDuring, misdatesState } from '@hsmlab/audit/replay'
 import { timeMoves } from '../history/past.ts'
-import { status } from '../live.ts'
+import { faultHistory, status } from '../live.ts'
+import { valueOf } from '../loadable.ts'
+import { atRegionTime } from '../region-time.ts'
 import { clusterInRoute, type View, view } from '../route.ts'
 import { clusterIds, hasSeveralClusters, selectedCluster } from '../selected-cluster.ts'
+import { moment } from '../time.ts'
 
 /** The views that the cluster selector limits. */
 const OF_CLUSTERS: ReadonlySet<View> = new Set([
@@ -38,15 +41,24 @@ const ClusterSelector = (): JSX.Element => (
   </select>
 )
 
-/** The cluster selector and the notice of a moved clock. Renders nothing if neither applies. */
+/** The changes of a clock that affect the selected moment of the past. */
+const misdatedNotes = (): ReadonlyArray<string> => {
+  const [history, at] = [valueOf(faultHistory.value), moment.value]
+  if (history === undefined || at === undefined) return []
+  return clockErrors(history, timeMoves.value)
+    .filter((error) => misdatesState(error) && isDuring(error, atRegionTime(at)))
+    .map(({ why }) => why)
+}
+
+/** The cluster selector and the notice of a moved or changed clock. Renders nothing if neither applies. */
 export const ScopeBar = (): JSX.Element | undefined => {
   const hasSelector = hasSeveralClusters.value && OF_CLUSTERS.has(view.value)
-  const [note] = clockNotes(timeMoves.value.at(-1) ?? {})
-  if (!hasSelector && note === undefined) return undefined
+  const note = [...clockNotes(timeMoves.value.at(-1) ?? {}), ...misdatedNotes()].join(' ')
+  if (!hasSelector && note === '') return undefined
   return (
     <div class="bar scope">
       {hasSelector && <ClusterSelector />}
-      {note !== undefined && <small class="moved">{note}</small>}
+      {note !== '' && <small class="moved">{note}</small>}
     </div>
   )
 }

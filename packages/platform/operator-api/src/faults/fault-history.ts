@@ -80,12 +80,19 @@ const UnobservedPeriod = struct(
 )
 export type UnobservedPeriod = Readonly<t.TypeOf<typeof UnobservedPeriod>>
 
+/** The machine's clock went from one time to the other. */
+const ClockChange = t.strict({ fromMicros: t.number, toMicros: t.number })
+export type ClockChange = Readonly<t.TypeOf<typeof ClockChange>>
+
 /** The contents of the operator's log, in the order of their beginnings. Times are microseconds on the machine's clock. */
-export const FaultHistory = t.strict({
-  faults: t.readonlyArray(RecordedFault),
-  outages: t.readonlyArray(RecordedOutage),
-  unobserved: t.readonlyArray(UnobservedPeriod),
-})
+export const FaultHistory = struct(
+  {
+    faults: t.readonlyArray(RecordedFault),
+    outages: t.readonlyArray(RecordedOutage),
+    unobserved: t.readonlyArray(UnobservedPeriod),
+  },
+  { clockChanges: t.readonlyArray(ClockChange) },
+)
 export type FaultHistory = t.TypeOf<typeof FaultHistory>
 
 /** The faults, outages and unobserved periods that include a moment. */

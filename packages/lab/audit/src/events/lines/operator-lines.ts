@@ -31,6 +31,7 @@ export const OPERATOR_LINES = lineTable<OperatorEvent>()({
   OperatorStarted: line,
   OperatorStopped: line,
   OperatorStalled: line,
+  ClockChanged: line,
   FaultInjected: line,
   FaultEnded: line,
   OutageBegan: line,
