@@ -11,7 +11,7 @@ const CHECKS: Readonly<Record<string, ReadonlyArray<string>>> = {
   'Documented JSON, CSV columns and metric names': ['json', 'csv', 'metric'],
   'The HTTP API': ['openapi'],
   'Ids of findings, and names of rules and scenarios': ['id', 'finding', 'name'],
-  'Documented names of `hsmlab/client` and the test kits': ['export', 'pytest', 'java'],
+  'Documented names of `hsmlab/client`, `hsmlab/events` and the test kits': ['export', 'pytest', 'java'],
   'Stored data, saved states and bundles': ['data-folder.int.test.ts'],
   'AWS operations, PKCS#11 calls and Java calls': ['aws', 'pkcs11', 'java'],
 }

@@ -1,14 +1,13 @@
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { NODE } from '@hsmlab/ports/programs'
-import type TypeScript from '../../../node_modules/dts-bundle-generator/node_modules/typescript/lib/typescript.js'
 import { read, root } from '../../support/repository.ts'
 import { run } from '../../support/run.ts'
+import { loadCompiler, type TypeScript } from '../../support/typescript.ts'
 import { fact, type Facts, needs } from './facts.ts'
 
 type Manifest = Readonly<{ exports: Readonly<Record<string, Readonly<{ import: Readonly<{ types: string }> }>>> }>
 
-const MODULES = ['client', 'testing']
+const MODULES = ['client', 'events', 'testing']
 
 /** The depth to which members are listed: `TestCluster.clientConfig.region`. */
 const DEPTH_MAX = 2
@@ -25,10 +24,6 @@ const outputOf = async (...args: ReadonlyArray<string>): Promise<string> => {
 
 /** The test runner does not build the declarations that a release ships. */
 export const buildDeclarations = (): Promise<string> => outputOf('scripts/build/build.mjs', '--types')
-
-/** TypeScript 7 has no stable API, so this is the older compiler that bundles the declarations. */
-const loadCompiler = (): typeof TypeScript =>
-  createRequire(join(root, 'node_modules/dts-bundle-generator/package.json'))('typescript') as typeof TypeScript
 
 const typeFacts = (ts: typeof TypeScript, checker: TypeScript.TypeChecker) => {
   const { TypeFlags, SymbolFlags } = ts
@@ -94,7 +89,7 @@ const runtimeFacts = async (name: string, loader: 'import' | 'require'): Promise
   return names.map((each) => fact('export', `hsmlab/${name} ${each}`, `value of ${loader}`))
 }
 
-/** The exports of `hsmlab/client` and `hsmlab/testing`, with their members. Call `buildDeclarations` first. */
+/** The exports of `hsmlab/client`, `hsmlab/events` and `hsmlab/testing`, with their members. Call `buildDeclarations` first. */
 export const exportFacts = async (): Promise<Facts> => {
   const loaded = MODULES.flatMap((name) => [runtimeFacts(name, 'import'), runtimeFacts(name, 'require')])
   return [...(await Promise.all(loaded)).flat(), ...declarationFacts()]

@@ -3,13 +3,10 @@ import test from 'ava'
 import { EVENT_LINES } from '@hsmlab/audit'
 import { subjects } from '@hsmlab/protocol'
 import { REGION_LOGS } from '@hsmlab/region/services'
-import { EVENTS_PAGE, eventsPage } from '../support/events-page.ts'
-import { REGENERATE } from '../support/options-page.ts'
 
-const page = readFileSync(EVENTS_PAGE, 'utf8')
+const page = readFileSync(new URL('../../../../docs/reference/events.md', import.meta.url), 'utf8')
 
-test('docs/reference/events.md has the current logs and types of events', (t) => {
-  t.is(page, eventsPage(), `The page is stale. Regenerate it with: ${REGENERATE}`)
+test('docs/reference/events.md has the current logs', (t) => {
   for (const log of EVENT_LINES.keys()) t.regex(page, new RegExp(`^\\| \`${log}(-…)?\``, 'm'))
   for (const log of REGION_LOGS) t.true(EVENT_LINES.has(log), log)
 })

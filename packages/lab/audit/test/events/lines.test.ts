@@ -1,36 +1,22 @@
-import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { type Base64, isObject, utf8Bytes } from '@hsmlab/base'
 import { SILENT } from '@hsmlab/controller'
 import { KEY_USE_LINES } from '../../src/events/lines/call-lines.ts'
 import { CONTROLLER_LINES } from '../../src/events/lines/controller-lines.ts'
 import { type AnyEvent, type LineTable, lineTable } from '../../src/events/lines/line.ts'
+import { GOLDEN, goldenLines } from '../support/golden-logs.ts'
 import { listing } from '../support/listing.ts'
-import { FIRST, logs, memoryLog } from '../support/memory-logs.ts'
+import { logs, memoryLog } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
-
-const GOLDEN = [
-  [FIRST, 'hsm/domain/test/hsm/golden/v1'],
-  ...['v1', 'promotion-v1', 'replacement-v1'].map((name) => ['controller', `hsm/domain/test/cluster/golden/${name}`]),
-  ...['v1', 'surroundings-v1'].map((name) => ['controller', `hsm/domain/test/network/golden/${name}`]),
-  ...['kms', 's3', 'cloudtrail', 'databases', 'cloudwatch'].map((log) => [log, `aws/${log}/test/golden/v1`]),
-  ['ebs', 'aws/ec2/test/golden/v1'],
-  ['iam', 'aws/identity/test/golden/v1'],
-  ['log-groups', 'aws/cloudwatch/test/logs/golden/v1'],
-  ['operator', '../services/operator/test/golden/v1'],
-  ['key-uses', '../services/client-proxy/test/golden/key-uses-v1'],
-]
 
 const SECRET_MEMBER = /^sealed|verifier$|^(?:mac|proof|keyMd5|userData|CKA_CHECK_VALUE)$|^(?:data|database|block)Key$/i
 const MARKER = 'PLANTEDX'
 
 const plant = (name: string, value: unknown) => (SECRET_MEMBER.test(name) && !isObject(value) ? MARKER : value)
 
-for (const [log = '', file] of GOLDEN) {
+for (const [log = '', file = ''] of GOLDEN) {
   test(`each event of ${file} has a complete line that names who acted, without its secret members`, async (t) => {
-    const lines = readFileSync(new URL(`../../../../${file}.jsonl`, import.meta.url), 'utf8')
-      .trim()
-      .split('\n')
+    const lines = goldenLines(file)
     const payloads = lines.map((line) => utf8Bytes(JSON.stringify(JSON.parse(line), plant)))
     const { result, events, texts } = await listing(logs([memoryLog(log, payloads)]), { hasRoutine: true })
     t.deepEqual(right(result), [])

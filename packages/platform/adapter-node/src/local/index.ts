@@ -14,7 +14,8 @@ export {
 export { connectControl, clientOn, connectToInstance, type ControlClient, withControl } from './connect-to-instance.ts'
 export { homeRegionAt } from './home-region-at.ts'
 export { isLoopback } from '../http/peers.ts'
-export { NOT_RUNNING } from '../remote/connect-failure.ts'
+export { connectFailure, NOT_RUNNING } from '../remote/connect-failure.ts'
+export { trustOf } from '../remote/trust.ts'
 export { withStandInFolder } from '../remote/stand-in-folder.ts'
 export { pinOf } from '../remote/pin.ts'
 export {

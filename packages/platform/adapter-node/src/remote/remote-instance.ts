@@ -32,20 +32,24 @@ export const addressText = (instance: InstanceAddress): string =>
 
 /**
  * Validates the URL and the token. The URL may include the token, as `hsmlab open --print` prints it. Error messages quote neither value.
+ * `name` is the setting that has the URL.
  */
-export const remoteAccess = (remote: RemoteInstance): E.Either<LocalError, RemoteAccess> => {
+export const remoteAccess = (
+  remote: Pick<RemoteInstance, 'url' | 'token'>,
+  name = 'HSMLAB_URL',
+): E.Either<LocalError, RemoteAccess> => {
   const url = parsed(remote.url)
   if (url === undefined) {
     return problem(
       'UrlInvalid',
-      "HSMLAB_URL must be the address of hsmlab's console, without a path: https://HOST:4581, or http://127.0.0.1:4581",
+      `${name} must be the address of hsmlab's console, without a path: https://HOST:4581, or http://127.0.0.1:4581`,
     )
   }
   if (url.protocol === 'http:' && !isLoopback(url.hostname)) {
     return problem(
       'TlsRequired',
-      `HSMLAB_URL is ${url.origin}, so the token would cross the network in the clear. Nothing was sent. ` +
-        `The same port speaks TLS: set HSMLAB_URL=https://${url.host}, and HSMLAB_CA as this command prints it there: hsmlab env --remote`,
+      `${name} is ${url.origin}, so the token would cross the network in the clear. Nothing was sent. ` +
+        `The same port speaks TLS: set ${name}=https://${url.host}, and HSMLAB_CA as this command prints it there: hsmlab env --remote`,
     )
   }
   const token = /[#&]token=([^&]+)/.exec(url.hash)?.[1] ?? remote.token?.trim()

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
+import { addAbortSignal } from 'node:stream'
 import { connect, type ConnectionOptions, type DetailedPeerCertificate } from 'node:tls'
 import * as E from 'fp-ts/lib/Either.js'
 import type { LocalError } from '@hsmlab/operator-api'
@@ -18,7 +19,7 @@ const unusable = (why: string): E.Either<LocalError, never> =>
   })
 
 /** Fetches a server's certificates in PEM, without trusting them and without sending any data. */
-const presentedChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<string>>> =>
+const presentedChain = (url: URL, signal?: AbortSignal): Promise<E.Either<LocalError, ReadonlyArray<string>>> =>
   new Promise((resolve) => {
     const host = url.hostname.replaceAll(/[[\]]/g, '')
     const named = isIP(host) === 0 ? { servername: host } : {}
@@ -31,14 +32,15 @@ const presentedChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<st
       socket.destroy()
       resolve(E.right(chain))
     })
+    if (signal !== undefined) addAbortSignal(signal, socket)
     socket.setTimeout(CONNECT_MILLIS_MAX, () => socket.destroy(new Error(SILENT)))
     socket.on('error', (cause) => resolve(E.left(connectFailure(url, cause))))
   })
 
 /** The pinned CA certifies only this instance, so any host name is accepted. */
-const pinned = async (url: URL, pin: string): Promise<E.Either<LocalError, Trust>> => {
+const pinned = async (url: URL, pin: string, signal?: AbortSignal): Promise<E.Either<LocalError, Trust>> => {
   if (!/^sha256:[\da-f]{64}$/.test(pin)) return unusable('a pin is sha256: and 64 hexadecimal digits')
-  const chain = await presentedChain(url)
+  const chain = await presentedChain(url, signal)
   if (E.isLeft(chain)) return chain
   const ca = chain.right.find((certificate) => pinOf(certificate) === pin)
   if (ca !== undefined) return E.right({ ca, checkServerIdentity: () => undefined })
@@ -49,10 +51,14 @@ const pinned = async (url: URL, pin: string): Promise<E.Either<LocalError, Trust
 }
 
 /** Determines the trusted CAs for `url`. `ca` is a certificate file or a certificate's pin. Without it, Node's default CAs apply. */
-export const trustOf = async (url: URL, ca: string | undefined): Promise<E.Either<LocalError, Trust>> => {
+export const trustOf = async (
+  url: URL,
+  ca: string | undefined,
+  signal?: AbortSignal,
+): Promise<E.Either<LocalError, Trust>> => {
   if (ca === undefined || url.protocol === 'http:') return E.right({})
   if (/^sha256:/i.test(ca))
-    return pinned(url, `sha256:${ca.slice('sha256:'.length).replaceAll(':', '').trim().toLowerCase()}`)
+    return pinned(url, `sha256:${ca.slice('sha256:'.length).replaceAll(':', '').trim().toLowerCase()}`, signal)
   if (ca.includes('-----BEGIN CERTIFICATE-----')) return E.right({ ca })
   if (ca.includes('-----BEGIN')) return unusable('it holds no certificate')
   const read = await readPemFile(ca, 'certificate')

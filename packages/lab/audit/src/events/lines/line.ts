@@ -77,6 +77,8 @@ type TableOptions<Event extends AnyEvent> = Readonly<{
 
 export type EventLine = Readonly<{
   isRoutine: boolean
+  /** The paths of the members that a template copies to `data`. A function has none: its return type lists them. */
+  paths: ReadonlyArray<string>
   describe: (event: AnyEvent, context: LineContext) => Description
 }>
 
@@ -97,6 +99,9 @@ const valueText = (path: string, value: unknown, { keyText, inRegion }: LineCont
   return isKey && NAMES_A_KEY.test(path) ? keyText(value) : plainText(value)
 }
 
+/** Whether a number under this name is a handle, which `data` has as a key reference. */
+export const isHandleName = (name: string): boolean => NAMES_A_KEY.test(name)
+
 /** Copies the member at `path` from the event to `data`, and returns it. Handles are written as key references. */
 const copyMember = (event: unknown, data: Record<string, unknown>, path: string): unknown => {
   if (!isObject(event)) return undefined
@@ -105,17 +110,18 @@ const copyMember = (event: unknown, data: Record<string, unknown>, path: string)
   const value = event[name]
   if (value === undefined) return undefined
   if (dot >= 0) return copyMember(value, (data[name] ??= {}) as Record<string, unknown>, path.slice(dot + 1))
-  data[name] = typeof value === 'number' && NAMES_A_KEY.test(name) ? handleText(value) : value
+  data[name] = typeof value === 'number' && isHandleName(name) ? handleText(value) : value
   return value
 }
 
-const compile = (line: Line<never>, shared: ReadonlyArray<string>): EventLine['describe'] => {
-  if (typeof line === 'function') return line as EventLine['describe']
+const compile = (line: Line<never>, shared: ReadonlyArray<string>): Omit<EventLine, 'isRoutine'> => {
+  if (typeof line === 'function') return { paths: [], describe: line as EventLine['describe'] }
   const [template, ...members] = typeof line === 'string' ? [line] : line
   const further = [...members, ...shared]
   // In both splits, the pieces with an odd index were inside the brackets.
   const parts = template.split(/[[\]]/).map((part) => part.split(/[{}]/))
-  return (event, context) => {
+  const placeholders = parts.flatMap((part) => part.filter((piece, at) => at % 2 === 1 && piece !== 'by'))
+  const describe: EventLine['describe'] = (event, context) => {
     const data = {}
     let text = ''
     for (const [index, part] of parts.entries()) {
@@ -130,6 +136,7 @@ const compile = (line: Line<never>, shared: ReadonlyArray<string>): EventLine['d
     for (const path of further) copyMember(event, data, path)
     return { text, data }
   }
+  return { paths: [...placeholders, ...further], describe }
 }
 
 /** Defines the lines of a log. */
@@ -141,6 +148,6 @@ export const lineTable =
     new Map(
       Object.entries(lines).map(([type, line]) => [
         type,
-        { isRoutine: routine.includes(type), describe: compile(line as Line<never>, shared as ReadonlyArray<string>) },
+        { isRoutine: routine.includes(type), ...compile(line as Line<never>, shared as ReadonlyArray<string>) },
       ]),
     )

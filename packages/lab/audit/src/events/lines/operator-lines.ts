@@ -1,6 +1,6 @@
 import { isoTime } from '@hsmlab/base'
 import { type OperatorEvent, operatorEventText } from '@hsmlab/operator/journal'
-import { type Description, type LineContext, lineTable } from './line.ts'
+import { type LineContext, lineTable } from './line.ts'
 
 const DELAY_MICROS_MIN = 500_000
 
@@ -15,14 +15,16 @@ const delayText = (event: OperatorEvent, at: number): string => {
   return hasEnd ? earlier(event.toMicros, (span) => ` (${span})`) : ''
 }
 
-/** The operator's events have no secrets, so all their members are printed. */
-const line = (event: OperatorEvent, { inRegion, at = 0 }: LineContext): Description => {
+/** The operator's events have no secrets, so all their members are printed. The generator of the declarations knows this name. */
+type AllMembers = { readonly [name: string]: unknown }
+
+const line = (event: OperatorEvent, { inRegion, at = 0 }: LineContext) => {
   const members = Object.entries(event).flatMap(([name, value]) =>
     name === 'type' ? [] : [[name, name.endsWith('Micros') && value !== 0 ? inRegion(Number(value)) : value]],
   )
   return {
     text: operatorEventText(event, (micros) => isoTime(inRegion(micros))) + delayText(event, at),
-    data: Object.fromEntries(members) as Description['data'],
+    data: Object.fromEntries(members) as AllMembers,
   }
 }
 

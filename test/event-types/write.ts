@@ -1,0 +1,7 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '../support/repository.ts'
+import { generatedFiles } from './generated-files.ts'
+
+/** The second program of `npm run docs:options`. */
+for (const [path, text] of generatedFiles()) writeFileSync(join(root, path), text)
