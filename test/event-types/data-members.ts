@@ -34,7 +34,7 @@ const OPTIONS = {
 /** A program of these files, with the checks that matter for the types of events. */
 export const programOf = (files: ReadonlyArray<string>): TypeScript.Program => ts.createProgram(files, OPTIONS)
 
-export const memberText = ({ name, isOptional, type }: Member): string =>
+const memberText = ({ name, isOptional, type }: Member): string =>
   `${/^[\w[]+(?:: string\])?$/.test(name) ? name : `'${name}'`}${isOptional ? '?' : ''}: ${type}`
 
 export const objectText = (members: ReadonlyArray<Member>): string =>

@@ -1,5 +1,6 @@
+import { handleText } from '@hsmlab/domain'
 import { consensusOf, hasAccount, type HsmState, type KeyRecord } from '@hsmlab/domain/hsm'
-import { accountsOf, keyItem, mergedKeys, settingFields, userItems } from './cluster-items.ts'
+import { accountsOf, keyAttributes, mergedKeys, settingFields, userItems } from './cluster-items.ts'
 import type { Item } from './item.ts'
 
 type Fields = Item['fields']
@@ -26,9 +27,8 @@ const byId = (a: Member, b: Member): number => (a.id < b.id ? -1 : 1)
 const idOf = ({ identity }: HsmState): string => identity?.hsmId ?? ''
 
 const keyOf = (record: KeyRecord): Member => {
-  const { id, name, fields } = keyItem('', record)
-  const { CKA_SENSITIVE: sensitive, CKA_NEVER_EXTRACTABLE } = record.fixed
-  return { id, name, fields: { ...fields, sensitive, 'never-extractable': CKA_NEVER_EXTRACTABLE } }
+  const fields = keyAttributes(record)
+  return { id: handleText(record.handle), name: fields.label, fields }
 }
 
 /** The users of `hsms`. A password is `older` if another HSM of `all` got one later. */

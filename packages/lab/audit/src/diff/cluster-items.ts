@@ -49,7 +49,7 @@ export const cliName = (constant: string): string => constant.slice('CKA_'.lengt
 type KeyAttributes = Item['fields'] &
   Readonly<Record<'label' | 'algorithm' | 'class' | 'owner' | 'id', string> & { 'shared-users': ReadonlyArray<string> }>
 
-export const keyFields = (record: KeyRecord): KeyAttributes => {
+const keyFields = (record: KeyRecord): KeyAttributes => {
   const { owner, fixed } = record
   const { CKA_LABEL, CKA_ID, ...attributes } = record.mutable
   return {
@@ -62,6 +62,12 @@ export const keyFields = (record: KeyRecord): KeyAttributes => {
     'shared-users': sharedWith(record),
     ...(fixed.quorum && { 'use-quorum': fixed.quorum.use, 'manage-quorum': fixed.quorum.manage }),
   }
+}
+
+/** All fields of a key in `hsmlab replay`. A comparison leaves out the last two. */
+export const keyAttributes = (record: KeyRecord): KeyAttributes => {
+  const { CKA_SENSITIVE: sensitive, CKA_NEVER_EXTRACTABLE } = record.fixed
+  return { ...keyFields(record), sensitive, 'never-extractable': CKA_NEVER_EXTRACTABLE }
 }
 
 export const keyItem = (within: string, record: KeyRecord): Item => {

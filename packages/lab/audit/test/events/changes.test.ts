@@ -83,13 +83,13 @@ test('a change has the old and the new value in the notation of the attributes',
     shares: { bob: { shared: true, stamp: stampOf(2) } },
   }
   const [, data] = await dataOf([
-    generate(1, 'a', { CKA_EXTRACTABLE: true }),
+    generate(1, 'a', { CKA_TRUSTED: true }),
     hsm('KeyChanged', { what: 'share', record: shared }),
   ])
   t.is(data?.['stamp'], stampOf(2))
   t.deepEqual(data?.['changes'], [
     { attribute: 'id', old: '', new: '0x0102' },
-    { attribute: 'extractable', old: true, new: false },
+    { attribute: 'trusted', old: true, new: false },
     { attribute: 'shared-users', old: [], new: ['bob'] },
   ])
 })

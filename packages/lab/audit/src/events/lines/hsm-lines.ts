@@ -1,7 +1,7 @@
 import { handleText, type KeyHandle } from '@hsmlab/domain'
 import { HSM_RETURN, type HsmEvent, type KeyRecord, type KeySource, latestStamp, sharedWith } from '@hsmlab/domain/hsm'
 import { changeText } from '../../actions/hsm-key-actions.ts'
-import { keyFields } from '../../diff/cluster-items.ts'
+import { keyAttributes } from '../../diff/cluster-items.ts'
 import type { FieldValue } from '../../diff/item.ts'
 import { keyEventText, supersededText } from '../../key-life/key-event-text.ts'
 import { type KeyEvent, keyEventOf } from '../../key-life/key-event.ts'
@@ -70,12 +70,12 @@ const keyLine = <Data>(
   }
 }
 
-/** A key after the event, with the fields of `replay --diff`. */
+/** A key after the event, with the fields of `hsmlab replay`. */
 const keyState = (record: KeyRecord, context: LineContext) => ({
   changeId: entryChangeId(record, context),
   generation: record.generation,
   stamp: latestStamp(record) ?? '',
-  attributes: keyFields(record),
+  attributes: keyAttributes(record),
 })
 
 /** `null` stands for an attribute that the key does not have. */
@@ -84,7 +84,7 @@ type AttributeChange = Readonly<{ attribute: string; old: FieldValue | null; new
 /** `changes` is missing if the HSM did not have the key. */
 const changedState = (record: KeyRecord, context: LineContext) => {
   const state = keyState(record, context)
-  const [before, after] = [context.replaced && keyFields(context.replaced), state.attributes]
+  const [before, after] = [context.replaced && keyAttributes(context.replaced), state.attributes]
   const changes =
     before &&
     Object.keys({ ...before, ...after })
