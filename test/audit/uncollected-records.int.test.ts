@@ -7,18 +7,18 @@ import { until } from '../support/until.ts'
 
 for (const args of [[], ['--nats', 'local']]) {
   test.serial(
-    `an HSM that is deleted while the audit sink is down is not complete${args.length > 0 ? ', over NATS' : ''}`,
+    `an HSM that is deleted while the audit sink is down loses records only after 30 seconds${args.length > 0 ? ', and none over NATS' : ''}`,
     async (t) => {
       if (args.length > 0) {
         const binary = requireTool(t, 'nats-server')
         if (binary === undefined) return
         process.env['HSMLAB_NATS_SERVER'] = binary
       }
-      const instance = await startInstance(t, { permanent: true, args })
+      const instance = await startInstance(t, { permanent: true, args: [...args, '--hsms', '3'] })
       const { hsmlab, status, file } = instance
-      const { generate, hsm } = commandsOn(t, instance)
+      const { hsm } = commandsOn(t, instance)
       const { clusterId: ClusterId = '', hsms = [] } = (await status()).clusters[0] ?? {}
-      const [first, second] = hsms.map(({ hsmId }) => hsmId)
+      const [first, second, third] = hsms.map(({ hsmId }) => hsmId)
       const remove = async (HsmId: string | undefined): Promise<void> => {
         await hsm.deleteHsm({ ClusterId, HsmId })
         await until(
@@ -27,12 +27,21 @@ for (const args of [[], ['--nats', 'local']]) {
         )
       }
       await remove(first)
+      await hsmlab('chaos', 'kill-service', 'audit-sink')
+      await remove(third)
+      await hsmlab('chaos', 'heal')
       t.is((await hsmlab('audit', 'verify')).status, 0)
 
       await hsmlab('chaos', 'kill-service', 'audit-sink')
-      await generate('cards')
       await remove(second)
+      const decommissions = () => hsmlab('events', '--all', '--log', 'controller', '--type', 'HsmDecommissioned')
+      await until(decommissions, ({ text }) => text.includes(second ?? ''))
       await hsmlab('chaos', 'heal')
+      if (args.length > 0)
+        return void (await until(
+          () => hsmlab('audit', 'verify'),
+          ({ status }) => status === 0,
+        ))
       for (const then of [instance.stop, async () => undefined]) {
         const verified = await hsmlab('audit', 'verify')
         t.is(verified.status, 4, verified.text)

@@ -13,7 +13,7 @@ import {
   type Unsubscribe,
 } from '@hsmlab/ports'
 import type { AuditGap, AuditRepair, SignedAuditHead } from '@hsmlab/protocol'
-import { type FollowerDeps, HsmFollower } from './hsm-follower.ts'
+import { type FollowedHsm, type FollowerDeps, HsmFollower } from './hsm-follower.ts'
 import { missingRanges, readRecords } from './read-records.ts'
 import { type RecordsListener, sinkLog, type SinkLogOptions } from './sink-log.ts'
 import type { AuditSinkState } from './state.ts'
@@ -91,6 +91,9 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
   const drops = dropCounter(logger, 'a log run or head was dropped: no HSM signed it', {})
   const recovery = startRecovery(env, options.wasRepaired)
   const followers = new Map<HsmId, HsmFollower>()
+  const standings = new Map<HsmId, FollowedHsm['standing']>()
+  const answering = (): ReadonlyArray<HsmFollower> =>
+    [...followers].flatMap(([hsmId, follower]) => (standings.get(hsmId) === 'decommissioned' ? [] : follower))
   let gaps = 0
   let readersWaiting = 0
   let closed = false
@@ -106,12 +109,15 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
 
   const members = watchMembers(env, {
     ...options,
-    onMember: (hsm) => void followers.set(hsm.hsmId, new HsmFollower(deps, hsm)),
+    onMember: (hsm) => {
+      standings.set(hsm.hsmId, hsm.standing)
+      followers.set(hsm.hsmId, new HsmFollower(deps, hsm))
+    },
   })
 
   const poll = async (): Promise<void> => {
     let behind = 0
-    const polls = [...followers.values()].map((follower) => follower.poll(() => void (behind += 1)))
+    const polls = answering().map((follower) => follower.poll(() => void (behind += 1)))
     await Promise.all(polls)
     if (polls.length > 0 && behind === 0) recovery.finish()
     if (!closed) cancelPoll = clock.after(options.periodMillis, () => void poll())
@@ -122,7 +128,7 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
     const reply = (work: Promise<void>, isSilent: boolean): Promise<void> =>
       isSilent ? inTime(clock, silentMillisMax, work) : work
     await reply(members.refresh(), members.isSilent())
-    if (!closed) await Promise.all([...followers.values()].map((each) => reply(each.refresh(), each.isSilent())))
+    if (!closed) await Promise.all(answering().map((each) => reply(each.refresh(), each.isSilent())))
   }
   const forReader = async (silentMillisMax: number): Promise<void> => {
     await recovery.done
@@ -143,7 +149,7 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
     lost: () => {
       // Until the controller has sent the memberships, the sink cannot know which HSMs have left.
       if (followers.size === 0 || state.repairs.length === 0) return []
-      return missingRanges(options.folded).filter(({ hsmId }) => !followers.has(hsmId))
+      return missingRanges(options.folded).filter(({ hsmId }) => standings.get(hsmId) !== 'member')
     },
     whenWhole: () => recovery.done,
     gaps: () => gaps,

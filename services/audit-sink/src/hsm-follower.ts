@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
-import { auditHeadStatement } from '@hsmlab/domain/hsm'
+import { auditHeadStatement, decodeHsmFact } from '@hsmlab/domain/hsm'
+import { payloadOf } from '@hsmlab/event-store'
 import {
   type dropCounter,
   type HasBus,
@@ -29,6 +30,8 @@ export type FollowedHsm = Readonly<{
   clusterId: ClusterId
   availabilityZone: AvailabilityZone
   identityKey: Uint8Array
+  /** When the sink learned of the HSM. A decommissioned HSM answers no request, so only the feed can have its records. */
+  standing: 'member' | 'former' | 'decommissioned'
 }>
 
 /** The dependencies that the followers of all HSMs share. */
@@ -49,6 +52,12 @@ export const REQUEST_MILLIS = 1000
 const RUNS_MAX = 1000
 /** Polls to skip after the feed has proved complete. Each poll costs a signature and its verification. */
 const QUIET_POLLS = 3
+
+const endsWithZeroization = ({ records }: LogRun): boolean => {
+  const last = records.at(-1)
+  const fact = last && decodeHsmFact(payloadOf(last))
+  return fact !== undefined && E.isRight(fact) && fact.right.event.type === 'HsmZeroized'
+}
 
 /** Copies the audit records and signed heads of one HSM into the sink's log. */
 export class HsmFollower {
@@ -114,7 +123,13 @@ export class HsmFollower {
   async #onFeedMessage(message: Uint8Array): Promise<void> {
     const run = decodeLogRun(message)
     if (this.#deps.isClosed() || run === undefined) return
-    if ((await this.#storeRun(run)) !== 'ahead') return
+    const outcome = await this.#storeRun(run)
+    // A leaving HSM keeps its signing key until a request shows that the sink has its last record.
+    if (outcome === 'stored' && endsWithZeroization(run) && this.#hsm.standing !== 'decommissioned') {
+      await this.#storeHead()
+      await this.#catchUp(() => false)
+    }
+    if (outcome !== 'ahead') return
     this.#deps.onGap()
     await this.#catchUp(this.#deps.isReaderWaiting)
   }

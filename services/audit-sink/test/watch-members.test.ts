@@ -12,7 +12,7 @@ const [FIRST, SECOND] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb']
 const watching = async () => {
   const { bus, clock, engine, controller } = await realCluster()
   const polls = longPolls(clock)
-  const state = { position: 1, hsmIds: [FIRST], isSigned: true, requests: 0 }
+  const state = { position: 1, hsmIds: [FIRST], formerIds: [] as string[], isSigned: true, requests: 0 }
   const serve = () =>
     bus.serve(subject(subjects.memberships), async (bytes) => {
       state.requests += 1
@@ -29,7 +29,18 @@ const watching = async () => {
         members,
       })
       const signature = toBase64(engine.ed25519.sign(controller.privateKey, utf8Bytes(isSigned ? document : '')))
-      return utf8Bytes(canonicalJson({ memberships: [{ document, signature }], position }))
+      const formerHsms = state.formerIds.map((hsmId) => ({
+        ...place,
+        hsmId,
+        clusterId: CLUSTER,
+        isDecommissioned: true,
+      }))
+      const list = canonicalJson({ formerHsms })
+      const former = {
+        document: list,
+        signature: toBase64(engine.ed25519.sign(controller.privateKey, utf8Bytes(isSigned ? list : ''))),
+      }
+      return utf8Bytes(canonicalJson({ memberships: [{ document, signature }], former, position }))
     })
   const change = async (...hsmIds: string[]) => {
     Object.assign(state, { hsmIds, position: state.position + 1 })
@@ -52,6 +63,17 @@ test('an HSM that is a member for less than one period is reported, once', async
   await change(FIRST, SECOND)
   await change(FIRST)
   await clock.advance(3000)
+  t.deepEqual(seen, [FIRST, SECOND])
+})
+
+test('an HSM that left before the watch began is reported, if the controller has signed that', async (t) => {
+  const { clock, state, serve, change, seen } = await watching()
+  Object.assign(state, { formerIds: [SECOND], isSigned: false })
+  serve()
+  await clock.advance(100)
+  t.deepEqual(seen, [])
+  state.isSigned = true
+  await change(FIRST)
   t.deepEqual(seen, [FIRST, SECOND])
 })
 

@@ -18,5 +18,5 @@ export const controllerFold: StateFold<ControlPlane, ControlEvent> = {
   empty: () => emptyControlPlane,
   evolve: evolveControl,
   facts: { encode: encodeControlFact, decode: decodeControlFact },
-  snapshots: { version: 2, stringify: JSON.stringify, revive: (json) => json as ControlPlane },
+  snapshots: { version: 3, stringify: JSON.stringify, revive: (json) => json as ControlPlane },
 }

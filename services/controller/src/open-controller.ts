@@ -31,7 +31,7 @@ import { withHindrances } from './hindrances.ts'
 import { connectHsmNodes } from './hsm-nodes.ts'
 import { controllerRequests } from './requests.ts'
 import { sightings } from './sightings.ts'
-import { signedMembership, signedTrustAnchors } from './signed-membership.ts'
+import { signedFormerHsms, signedMembership, signedTrustAnchors } from './signed-membership.ts'
 import { stepExecutor } from './steps.ts'
 import { stepRunner } from './step-runner.ts'
 import { until } from './until.ts'
@@ -90,6 +90,7 @@ const runController = (
     return {
       memberships: clusters.map((cluster) => signedMembership(engine, signingKey, cluster)),
       ...(request && { position: log.durable().position }),
+      ...(request?.withFormer && { former: signedFormerHsms(engine, signingKey, allClusters(log.durable().plane)) }),
       ...(subnets.length > 0 && { subnets }),
       ...(fullDisks.length > 0 && { fullDisks }),
       ...(trustAnchors.length > 0 && { trustAnchors }),

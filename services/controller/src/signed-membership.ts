@@ -1,7 +1,13 @@
 import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/base'
 import type { Ed25519KeyPair, Primitives } from '@hsmlab/crypto'
-import { type Cluster, targetType } from '@hsmlab/domain/cluster'
-import { type ClusterMemberships, Membership, type SignedMembership, trustAnchorStatement } from '@hsmlab/protocol'
+import { auditedKeyOf, type Cluster, hsmsOf, isMember, targetType } from '@hsmlab/domain/cluster'
+import {
+  type ClusterMemberships,
+  type FormerHsms,
+  Membership,
+  type SignedMembership,
+  trustAnchorStatement,
+} from '@hsmlab/protocol'
 
 const documentOf = (cluster: Cluster): string => {
   const { clusterId, membership, mode, hsmType, hsms } = cluster
@@ -26,6 +32,33 @@ export const signedMembership = (
   cluster: Cluster,
 ): SignedMembership => {
   const document = documentOf(cluster)
+  return { document, signature: toBase64(ed25519.sign(privateKey, utf8Bytes(document))) }
+}
+
+/** Each decommissioned HSM costs the audit sink a subscription to the feed, so only the last ones are listed. */
+const DECOMMISSIONED_MAX = 200
+
+/** The HSMs that are leaving or have left, and whose records the audit sink may lack. */
+export const formerHsmsOf = (cluster: Cluster): FormerHsms['formerHsms'] => {
+  const { clusterId, gone } = cluster
+  const leaving = hsmsOf(cluster)
+    .filter(({ hsmId, state }) => state === 'DELETE_IN_PROGRESS' && !isMember(cluster, hsmId))
+    .map((hsm) => ({ ...hsm, ...hsm.place, identityKey: auditedKeyOf(cluster, hsm), decommissioned: false }))
+  return [...Object.values(gone), ...leaving].flatMap(({ hsmId, availabilityZone, identityKey, decommissioned }) =>
+    identityKey === undefined
+      ? []
+      : { clusterId, hsmId, availabilityZone, identityKey, isDecommissioned: decommissioned },
+  )
+}
+
+export const signedFormerHsms = (
+  { ed25519 }: Pick<Primitives, 'ed25519'>,
+  { privateKey }: Ed25519KeyPair,
+  clusters: ReadonlyArray<Cluster>,
+): SignedMembership => {
+  const all = clusters.flatMap(formerHsmsOf)
+  const decommissioned = all.filter((hsm) => hsm.isDecommissioned).slice(-DECOMMISSIONED_MAX)
+  const document = canonicalJson({ formerHsms: [...decommissioned, ...all.filter((hsm) => !hsm.isDecommissioned)] })
   return { document, signature: toBase64(ed25519.sign(privateKey, utf8Bytes(document))) }
 }
 

@@ -1,8 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { CommandId } from '@hsmlab/domain'
-import type { Disk } from '@hsmlab/ports'
+import { type Disk, subject } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
+import { encodeLogRequest, LOG_NONCE_SIZE, subjects } from '@hsmlab/protocol'
 import { openHsm } from '../src/device/open-hsm.ts'
 import { decommission, fullDisk, homeOn, hsmId, isKeyGone, lab, stuckCell } from './node-lab.ts'
 
@@ -129,8 +130,8 @@ test('an HSM with damaged storage is reported as failed, and decommissioning des
   await hsmNode.stop()
 })
 
-test('an HSM whose key could not be destroyed is not reported as removed, and destroys the key at its next start', async (t) => {
-  const { provision, start } = lab()
+test('an HSM whose key could not be destroyed is not reported as removed, and destroys the key after its next start', async (t) => {
+  const { provision, start, clock } = lab()
   let isStuck = false
   const home = homeOn(memoryDisk())
   const stuck = { ...home, deviceKey: stuckCell(home.deviceKey, () => isStuck) }
@@ -143,11 +144,45 @@ test('an HSM whose key could not be destroyed is not reported as removed, and de
   await hsmNode.crash()
   isStuck = false
   const again = await start(stuck)
+  await clock.advance(30_000)
   t.true(await isKeyGone(home))
   t.like(again.describe()[0], { condition: 'zeroized' })
   t.true(E.isRight(await again.ask('decommissionHsm', decommission, 1000)))
   t.deepEqual(again.hsmIds(), [])
   await again.stop()
+})
+
+const AWAITING = { ...decommission, awaitsAudit: true }
+
+test('a leaving HSM serves its log, also after a crash, until the audit sink has the last record', async (t) => {
+  const { provision, start, env, request } = lab()
+  const home = homeOn(memoryDisk())
+  t.true(E.isRight(await provision(home)))
+  const hsmNode = await start(home)
+  t.like(await hsmNode.ask('decommissionHsm', AWAITING, 1000), { left: { refusal: { code: 'unready' } } })
+  await hsmNode.crash()
+  const again = await start(home)
+  const length = again.hsm(hsmId)?.store.durableHead().revision ?? 0
+  const decommissionAfter = async (from: number) => {
+    const question = encodeLogRequest({ from, nonce: new Uint8Array(LOG_NONCE_SIZE) })
+    void env.bus.request(subject(subjects.logRecords(request)), question, 1000)
+    return [E.isRight(await again.ask('decommissionHsm', AWAITING, 1000)), await isKeyGone(home)]
+  }
+  for (const from of [length - 1, length + 1]) t.deepEqual(await decommissionAfter(from), [false, false])
+  t.deepEqual(await decommissionAfter(length), [true, true])
+  await again.stop()
+})
+
+test('a leaving HSM destroys its key after 30 seconds without the audit sink', async (t) => {
+  const { provision, start, clock } = lab()
+  const home = homeOn(memoryDisk())
+  t.true(E.isRight(await provision(home)))
+  const hsmNode = await start(home)
+  t.true(E.isLeft(await hsmNode.ask('decommissionHsm', AWAITING, 1000)))
+  await clock.advance(30_000)
+  t.true(await isKeyGone(home))
+  t.true(E.isRight(await hsmNode.ask('decommissionHsm', AWAITING, 1000)))
+  await hsmNode.stop()
 })
 
 test('a zeroized HSM stays zeroized after a restart, and does not run', async (t) => {

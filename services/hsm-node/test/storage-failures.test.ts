@@ -67,13 +67,20 @@ test('an HSM does not start on a log without its identity, or with a faulty cryp
   await hsmNode.stop()
 })
 
-test('a zeroized HSM does not start while its key cannot be destroyed', async (t) => {
-  const { home, env } = await provisioned()
-  const stuck = { ...home, deviceKey: stuckCell(home.deviceKey, () => true) }
+test('a zeroized HSM keeps trying to destroy its key', async (t) => {
+  const { home, env, start, clock } = await provisioned()
+  let isStuck = true
+  const stuck = { ...home, deviceKey: stuckCell(home.deviceKey, () => isStuck) }
   const hsm = right(await openHsm(env, stuck, hsmId, WATCH))
   t.true(E.isLeft(await hsm.zeroize()))
   await hsm.crash()
-  t.deepEqual(await openHsm(env, stuck, hsmId, WATCH), E.left({ _tag: 'StoreFull' }))
+  const hsmNode = await start(stuck)
+  await clock.advance(40_000)
+  t.like(hsmNode.describe(), [{ condition: 'zeroized' }])
+  isStuck = false
+  await clock.advance(30_000)
+  t.true(await isKeyGone(home))
+  await hsmNode.stop()
 })
 
 /** The store of `home` cannot be opened, but its files still have all its values, or all but the first. */

@@ -68,7 +68,7 @@ export {
 export { type Bodies, BYTES } from './session/body-codec.ts'
 export { ListenerIdentity } from './session/listener-bodies.ts'
 export { KeyChangeCodec, KeyFilter } from './session/key-bodies.ts'
-export { Member, Membership } from './session/membership.ts'
+export { FormerHsms, Member, Membership } from './session/membership.ts'
 export type { Asker, OperationRules } from './session/operation-rules.ts'
 export {
   bodiesOf,

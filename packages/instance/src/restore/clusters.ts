@@ -151,7 +151,7 @@ export const backupsOf = async (session: Session, clusterId: ClusterId): Promise
 /** Each poll makes a stopped sink try to reopen its log. A fault that outlasts this many polls is reported. */
 const STOPPED_POLLS_MAX = 7
 
-/** Waits until the audit sink has the records of the cluster's HSMs that answer. It cannot fetch those of a deleted HSM. */
+/** Waits until the audit sink has the records of the cluster's HSMs that answer. A deleted HSM waits only briefly for the sink. */
 export const untilAudited = async (session: Session, clusterId: string | undefined): Promise<void> => {
   const { control } = session
   const { clusters } = orFail(await control.call('status', {}))

@@ -15,13 +15,7 @@ import {
 } from '@hsmlab/event-store'
 import { encodeClusterKey, makeClusterKey, privateBytesOf } from '../keys/cluster-key.ts'
 import { clusterKeyOf } from '../backup/content.ts'
-import {
-  createDeviceKeys,
-  destroySealingKey,
-  type DeviceKeyFailure,
-  type DeviceKeys,
-  readDeviceKeys,
-} from './device-key.ts'
+import { createDeviceKeys, type DeviceKeyFailure, type DeviceKeys, readDeviceKeys } from './device-key.ts'
 import type { Hsm } from './hsm.ts'
 import type { DeviceHome } from '@hsmlab/ports'
 import type { HsmEnv } from './hsm-env.ts'
@@ -211,33 +205,26 @@ const openLog = async (env: HsmEnv, home: DeviceHome, hsmId: HsmId): Promise<E.E
     void (await store.right.close())
     return E.isLeft(log) ? log : E.left({ _tag: 'HsmUnprovisioned' })
   }
-  const begun = await begin(home, deviceKeys.right, log.right)
+  const begun = await begin(deviceKeys.right, log.right)
   if (E.isLeft(begun)) {
     // An HSM that cannot write its log must not serve, because the failure would stay unnoticed.
     // The caller gets the first failure, even if closing fails too.
     void (await store.right.close())
     return begun
   }
-  return E.right({ log: log.right, identity, deviceKeys: begun.right, sealer: sealerOf(env, begun.right) })
+  return E.right({ log: log.right, identity, deviceKeys: deviceKeys.right, sealer: sealerOf(env, deviceKeys.right) })
 }
 
-/** Logs the start. If a power cut interrupted a zeroization, completes it by logging its event or destroying the key. */
+/** Logs the start. If a power cut interrupted a zeroization, logs its event. The owner destroys a key that is left. */
 const begin = async (
-  home: DeviceHome,
   deviceKeys: DeviceKeys,
   { append, state, store, revision }: HsmLog,
-): Promise<E.Either<HsmOpenFailure, DeviceKeys>> => {
+): Promise<E.Either<HsmOpenFailure, unknown>> => {
   const wasZeroized = state.phase === 'ZEROIZED'
   const isKeyGone = deviceKeys.sealingKey === undefined
-  if (wasZeroized && !isKeyGone) {
-    const destroyed = await destroySealingKey(home.deviceKey, deviceKeys)
-    if (E.isLeft(destroyed)) return destroyed
-  }
   append([{ type: 'HsmBooted', bootCounter: store.bootCounter }])
   if (isKeyGone && !wasZeroized) append([{ type: 'HsmZeroized' }])
-  const booted = await store.whenDurable(revision())
-  if (E.isLeft(booted)) return booted
-  return E.right(wasZeroized ? { ...deviceKeys, sealingKey: undefined } : deviceKeys)
+  return store.whenDurable(revision())
 }
 
 /** Verifies and folds the log of an HSM, and starts the HSM on it. */

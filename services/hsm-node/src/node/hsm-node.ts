@@ -90,12 +90,12 @@ export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promis
     describeHsmNode: async () => E.right({ hsms: slots.describe().filter(answersPoll) }),
     handOverHsm: ({ hsmId }) => slots.use(hsmId, (hsm) => hsm.handOver()),
     takeInHsm: async ({ hsmId, from }) => nothing(await slots.use(hsmId, (hsm) => hsm.takeIn(from))),
-    decommissionHsm: async ({ hsmId }) => {
+    decommissionHsm: async ({ hsmId, awaitsAudit = false }) => {
       // The controller gives up on a paused or cut-off HSM, which may have the last copy of a key. It saves the keys after the heal.
       if (slots.describe().some((hsm) => hsm.hsmId === hsmId && !answersPoll(hsm)))
         return refusal('unready', 'The HSM does not answer.')
       transfers.forget(hsmId)
-      return nothing(await slots.decommission(hsmId))
+      return nothing(await slots.decommission(hsmId, awaitsAudit))
     },
     zeroizeHsm: async ({ hsmId }) => nothing(await zeroizeHsm(hsmId)),
   }

@@ -35,7 +35,9 @@ type Slot = {
   /** The number of storage failures since its last long run. */
   failures: number
   openedAt: number
-  /** Cancels the next scheduled opening. */
+  /** The HSM is erased, and keeps its sealing key until the audit sink has its records. */
+  isAwaitingAudit?: boolean
+  /** Cancels the next scheduled opening, or the timeout of `isAwaitingAudit`. */
   cancelRetry: () => void
   /** The last task for this HSM. Tasks run one at a time, because two of them could open its log twice. */
   turn: Promise<unknown>
@@ -48,6 +50,10 @@ const RETRY_MILLIS = 1000
 const RETRY_MILLIS_MAX = 30_000
 /** The number of failures starts from zero after a run of this length. */
 const WELL_MILLIS = 60_000
+/** The longest time for which an erased HSM keeps its sealing key. It allows for the start of all services after a crash. */
+const AUDIT_WAIT_MILLIS_MAX = 30_000
+/** One `decommission` waits this long for the audit sink. The controller repeats the command. */
+const AUDIT_WAIT_MILLIS = 500
 
 /** The HSMs of one hsm-node. Each does one task at a time. */
 export interface Slots {
@@ -59,8 +65,8 @@ export interface Slots {
   readonly openAll: (hsmIds: ReadonlyArray<HsmId>) => Promise<void>
   /** Creates the HSM, unless it already exists. */
   readonly provision: (request: ControlRequestOf<'provisionHsm'>) => Promise<void>
-  /** Destroys the key of an HSM, running or not, and removes the HSM. */
-  readonly decommission: (hsmId: HsmId) => HsmResult<void>
+  /** Destroys the key of an HSM, running or not, and removes the HSM. See `decommissionHsm` for `awaitsAudit`. */
+  readonly decommission: (hsmId: HsmId, awaitsAudit: boolean) => HsmResult<void>
   readonly crash: (hsmId: HsmId) => Promise<void>
   readonly restart: (hsmId: HsmId) => Promise<void>
   /** Runs `work` while the HSM's log stays closed. Returns `undefined` if the HSM is running. */
@@ -129,14 +135,30 @@ export const hsmSlots = (
   }
 
   const open = async (slot: Slot, hsmId: HsmId): Promise<void> => {
-    slot.cancelRetry()
     if (slot.running !== undefined || hasEnded) return
+    slot.cancelRetry()
+    slot.isAwaitingAudit = false
     const opening = await opened(slot, hsmId)
     slot.openedAt = clock.monotonicMillis()
     slot.running = E.isRight(opening) ? opening.right : undefined
     slot.trouble = E.isLeft(opening) ? troubleOf(hsmId, opening.left) : undefined
     if (slot.trouble !== undefined) logger.log('error', slot.trouble.reason, { hsmId })
     if (isStopped(slot)) retryLater(slot, hsmId)
+    if (slot.running?.hasSealingKey() && slot.running.describe().condition === 'zeroized') awaitAudit(slot, hsmId)
+  }
+
+  /** The key is destroyed after the timeout, even if the controller does not ask again. */
+  const awaitAudit = (slot: Slot, hsmId: HsmId): void => {
+    if (slot.isAwaitingAudit) return
+    slot.isAwaitingAudit = true
+    const giveUp = async (): Promise<void> => {
+      logger.log('warn', 'an erased HSM destroys its sealing key, and waits no longer for the audit sink', { hsmId })
+      const gone = await slot.running?.zeroize()
+      slot.isAwaitingAudit = false
+      if (gone !== undefined && E.isLeft(gone)) awaitAudit(slot, hsmId)
+      else await shut(slot)
+    }
+    slot.cancelRetry = clock.after(AUDIT_WAIT_MILLIS_MAX, () => void inTurn(hsmId, giveUp))
   }
 
   const retryLater = (slot: Slot, hsmId: HsmId): void => {
@@ -220,7 +242,7 @@ export const hsmSlots = (
       const opening = hsmIds.map((hsmId) =>
         inTurn(hsmId, async (slot) => {
           await open(slot, hsmId)
-          await shut(slot)
+          if (!slot.isAwaitingAudit) await shut(slot)
         }),
       )
       await Promise.all(opening)
@@ -239,9 +261,13 @@ export const hsmSlots = (
         else if (!slot.random.isHealthy()) slot.trouble = troubleOf(hsmId, { _tag: 'HsmUnprovisioned' })
         else await open(slot, hsmId)
       }),
-    decommission: async (hsmId) => {
+    decommission: async (hsmId, awaitsAudit) => {
       if (!slots.has(hsmId)) return E.right(undefined)
       return inTurn(hsmId, async (slot) => {
+        if (awaitsAudit && slot.running?.hasSealingKey() && !(await slot.running.erase(AUDIT_WAIT_MILLIS))) {
+          awaitAudit(slot, hsmId)
+          return refusal('unready', 'The audit sink has not collected the last records of the HSM.')
+        }
         slot.cancelRetry()
         const gone = await (slot.running?.zeroize() ?? destroyKeyOf(hsmId))
         if (E.isLeft(gone)) return gone

@@ -41,6 +41,8 @@ export type GoneHsm = Readonly<{
   hsmId: HsmId
   availabilityZone: AvailabilityZone
   decommissioned: boolean
+  /** Missing if the audit sink does not follow the HSM. */
+  identityKey?: Hsm['identityKey']
   incarnation?: number | undefined
 }>
 
@@ -166,3 +168,7 @@ export const clustersOf = (plane: ControlPlane, { account, region }: M.AccountRe
 
 /** The canonical JSON of a state. Two states are equal if and only if their texts are equal. */
 export const canonicalControlPlane = (plane: ControlPlane): string => canonicalJson(plane)
+
+/** The key that verifies an HSM's log, if the audit sink follows that HSM. It follows no HSM of an uninitialized cluster. */
+export const auditedKeyOf = ({ trustAnchor }: Cluster, { identityKey }: Hsm): Hsm['identityKey'] =>
+  trustAnchor === undefined ? undefined : identityKey

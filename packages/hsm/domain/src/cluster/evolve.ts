@@ -1,5 +1,5 @@
 import type { ClusterId, HsmId } from '../identifiers.ts'
-import type { Cluster, ClusterBackup, ControlPlane, GoneHsm, Hsm } from './cluster.ts'
+import { auditedKeyOf, type Cluster, type ClusterBackup, type ControlPlane, type GoneHsm, type Hsm } from './cluster.ts'
 import { evolveBackup } from './evolve-backups.ts'
 import { backedUpBefore, hsmChanged, rollbackStarted, typeChanged, typeChangeStarted } from './evolve-type-change.ts'
 import type * as M from './messages.ts'
@@ -67,7 +67,13 @@ const withoutHsm = (cluster: Cluster, hsmId: HsmId): Cluster => {
   const { [hsmId]: hsm, ...hsms } = cluster.hsms
   if (hsm === undefined) return cluster
   const { place, incarnation } = hsm
-  const gone: GoneHsm = { hsmId, availabilityZone: place.availabilityZone, decommissioned: false, incarnation }
+  const gone: GoneHsm = {
+    hsmId,
+    availabilityZone: place.availabilityZone,
+    decommissioned: false,
+    incarnation,
+    identityKey: auditedKeyOf(cluster, hsm),
+  }
   const identity = cluster.identity?.hsmId === hsmId ? undefined : cluster.identity
   return { ...cluster, hsms, gone: { ...cluster.gone, [hsmId]: gone }, identity }
 }

@@ -20,6 +20,7 @@ export {
 export {
   allClusters,
   canonicalControlPlane,
+  auditedKeyOf,
   type Cluster,
   type ClusterBackup,
   clustersOf,

@@ -172,8 +172,11 @@ export const CONTROL_OPERATIONS = {
     }),
     reply: Nothing,
   },
-  /** Destroys the HSM's keys and removes it from service permanently. An unknown HSM counts as already decommissioned. */
-  decommissionHsm: { request: t.strict(One), reply: Nothing },
+  /**
+   * Destroys the HSM's keys and removes it from service permanently. An unknown HSM counts as already decommissioned. With
+   * `awaitsAudit`, the HSM is `unready` until the audit sink has its last record, or until the wait for the sink has timed out.
+   */
+  decommissionHsm: { request: struct(One, { awaitsAudit: t.boolean }), reply: Nothing },
   /** Destroys the sealing keys; the log stays verifiable. */
   zeroizeHsm: { request: t.strict(One), reply: Nothing },
 } as const

@@ -10,7 +10,10 @@ export type SignedMembership = t.TypeOf<typeof SignedMembership>
  * Also requests the customer's CA of every cluster except the listed clusters. `heldAt` makes the request a long poll: the controller holds
  * it while its log has this length.
  */
-export const MembershipsRequest = struct({ trustAnchorsBut: t.readonlyArray(t.string) }, { heldAt: t.number })
+export const MembershipsRequest = struct(
+  { trustAnchorsBut: t.readonlyArray(t.string) },
+  { heldAt: t.number, withFormer: t.boolean },
+)
 
 /** The statement that the controller signs to attest which CA initialized a cluster. A cluster's CA never changes. */
 export const trustAnchorStatement = (clusterId: string, certificate: string): Uint8Array =>
@@ -22,11 +25,13 @@ const SignedTrustAnchor = t.strict({ clusterId: ClusterIdCodec, certificate: t.s
  * The response at `subjects.memberships`: one membership per cluster, as canonical JSON. `fullDisks` lists the HSMs that are stopped
  * because their disk is full. That list is not signed, and only affects the text of an error. `subnets` has the CIDR blocks of the
  * HSMs outside the default subnets. `position` is the length of the controller's log, and answers only a `MembershipsRequest`.
+ * `former` answers `withFormer`. Its document is a `FormerHsms`.
  */
 export const ClusterMemberships = struct(
   { memberships: t.readonlyArray(SignedMembership) },
   {
     position: t.number,
+    former: SignedMembership,
     subnets: t.readonlyArray(t.string),
     fullDisks: t.readonlyArray(t.string),
     trustAnchors: t.readonlyArray(SignedTrustAnchor),

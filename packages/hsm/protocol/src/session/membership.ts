@@ -30,3 +30,17 @@ export const Membership = t.intersection([
   t.exact(t.partial({ limitedWrite: t.boolean })),
 ])
 export type Membership = t.TypeOf<typeof Membership>
+
+/** The HSMs that are not members any more, for the audit sink. The controller signs the list like a membership. */
+export const FormerHsms = t.strict({
+  formerHsms: t.readonlyArray(
+    t.strict({
+      clusterId: ClusterIdCodec,
+      hsmId: HsmIdCodec,
+      availabilityZone: AvailabilityZoneCodec,
+      identityKey: Base64Codec,
+      isDecommissioned: t.boolean,
+    }),
+  ),
+})
+export type FormerHsms = t.TypeOf<typeof FormerHsms>

@@ -136,7 +136,7 @@ export const checkHistory = async (
     ...checkLosses(plan, cluster),
     ...checkRemains(plan, remains, holdings),
     ...checkAddresses(plan, addresses, addressesOf(cluster)),
-    ...(sink === undefined ? [] : await checkAudit(sink, logs, audited, cluster.world.verifier)),
+    ...(sink === undefined ? [] : await checkAudit(sink, [...logs, ...remains], audited, cluster.world.verifier)),
     ...(await checkController(cluster)),
     ...(plan.seed % DAMAGED_EVERY === 0 ? await checkDamage(cluster) : []),
     ...checkHandles(journal),
