@@ -8,17 +8,19 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { useFacts } from '@hsmlab/client-proxy/key-uses'
 import { type LogName, OPERATOR_LOG } from '@hsmlab/operator-api'
-import type { LogGap } from '../actions/action.ts'
-import { hasMachineTime, logDecoder } from '../events/log-decoder.ts'
 import { gapNotes } from '../gap-notes.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
+import { isUsesLog } from '../logs/log-identity.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type ClockError, clockErrors, isDuring, isOfZone, MACHINE } from './clock-errors.ts'
-import { faultHistoryIn } from './fault-history.ts'
-import { momentAtMachineTime, type TimeMove, timeMovesIn } from './moment.ts'
-import { regionNow } from './when.ts'
+import { type ClockError, clockErrors, isDuring, isOfZone, MACHINE } from '../replay/clock-errors.ts'
+import { faultHistoryIn } from '../replay/fault-history.ts'
+import { kindOf } from '../replay/fold.ts'
+import { momentAtMachineTime, type TimeMove, timeMovesIn } from '../replay/moment.ts'
+import { regionNow } from '../replay/when.ts'
+import type { LogGap } from './action.ts'
 
 export interface ClockWatch {
   /** Reports a record of the answer. The time is on the Region's clock. */
@@ -38,20 +40,20 @@ export type ClockQuestion = Readonly<{
 
 const UNREADABLE = "The operator's log cannot be read, so it is unknown whether a clock was changed."
 
-/** A log that cannot be read may have such a record. */
+/** A log that cannot be read may have such a record. So may the log of AWS calls, which is too long to search. */
 const hasRecordDuring = async (
   error: ClockError,
   { log, read }: LogSource,
   moves: ReadonlyArray<TimeMove>,
 ): Promise<boolean> => {
-  const decode = logDecoder(log)
-  const inRegion = (at: number): number => (hasMachineTime(log) ? momentAtMachineTime(moves, at).regionMicros : at)
+  const isUses = isUsesLog(log)
+  if (!isUses && !foldsToState(log)) return true
+  const { decode } = isUses ? useFacts : kindOf(log).facts
+  const inRegion = (at: number): number => (isUses ? momentAtMachineTime(moves, at).regionMicros : at)
   let isFound = false
-  const result = await read(undefined, (index, payload) => {
-    const decoded = decode(index, payload) ?? []
-    isFound = [typeof decoded === 'function' ? decoded() : decoded]
-      .flat()
-      .some(({ at }) => isDuring(error, inRegion(at)))
+  const result = await read(undefined, (_index, payload) => {
+    const fact = decode(payload)
+    isFound ||= fact._tag === 'Left' || isDuring(error, inRegion(fact.right.at))
     return !isFound
   })
   return isFound || E.isLeft(result)
