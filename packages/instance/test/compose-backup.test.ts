@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { Header, type HeaderData } from 'tar/header'
+import { executeSync, leaveOut, requireProgram } from '@hsmlab/ports/programs'
 import { composeBackupAt } from '../src/data-folder/compose-backup.ts'
 import { dataFolderProblem } from '../src/data-folder/data-folder-problem.ts'
 import { outputProblem } from '../src/evidence/output-problem.ts'
@@ -79,6 +80,44 @@ test('a service without a volume stays elsewhere, and one with an empty volume d
   const rest = entries(Object.fromEntries(Object.entries(VOLUMES).filter(([path]) => !/region|hsm-node/.test(path))))
   const empty = entry({ path: 'services/hsm-node-us-east-1b/services/', type: 'Directory' })
   t.like(await read(fileWith(t, rest, empty, END)), { 'keys/elsewhere': 'region', 'kms/stale': undefined })
+})
+
+const SPARSE = ['--sparse', '--hole-detection=raw']
+const FORMATS = [
+  ['--format=gnu', '--label=monday', ...SPARSE],
+  ...['0.0', '0.1', '1.0'].map((version) => ['--format=pax', `--sparse-version=${version}`, ...SPARSE]),
+  ['--format=gnu', '--listed-incremental=snapshot', ...SPARSE],
+]
+
+for (const options of FORMATS)
+  test(`files with holes are read from tar ${options.join(' ')}`, async (t) => {
+    const [tar, dd] = [requireProgram(t, 'tar'), requireProgram(t, 'dd')]
+    if (tar === undefined || dd === undefined) return
+    if (!executeSync(tar, ['--version']).includes('GNU')) return leaveOut(t, 'tar is not GNU tar')
+    const hole = '\0'.repeat(8192)
+    const sparse = {
+      'kms/regions': `${hole}data`.repeat(90),
+      'kms/empty': hole,
+      [`kms/${'long'.repeat(40)}`]: `first${hole}`,
+    }
+    const folder = folderWith(t, VOLUMES)
+    // tar looks for holes only in a file that has fewer blocks than its size needs.
+    for (const [path, text] of Object.entries(sparse)) {
+      writeFileSync(join(folder, 'dense'), text)
+      executeSync(dd, ['conv=sparse', 'bs=4096', 'if=dense', `of=services/region/${path}`], { cwd: folder })
+    }
+    executeSync(tar, ['--create', '--file=all.tar', ...options, 'data', 'services'], { cwd: folder })
+    const archive = readFileSync(join(folder, 'all.tar'))
+    t.true(archive.length < 800_000, 'the archive has no holes')
+    t.deepEqual(await read(fileWith(t, archive)), { ...JOINED, ...sparse })
+    const cut = archive.subarray(0, archive.indexOf('first\0') + 3)
+    t.regex(await refusalOf(fileWith(t, cut)), /damaged or incomplete/)
+  })
+
+test('a member of a type that cannot be read is refused, and the attribute files of macOS are skipped', async (t) => {
+  const continued = entry({ path: 'services/region/kms/a', type: 'ContinuationFile' }, 'rest')
+  t.regex(await refusalOf(fileWith(t, entries(VOLUMES), continued, END)), /cannot read .* Unpack it with tar/)
+  t.deepEqual(await read(fileWith(t, entries({ ...VOLUMES, 'services/region/kms/._head': 'a' }), END)), JOINED)
 })
 
 test('a folder that the archive holds once for each service is read once, also through hard links', async (t) => {

@@ -43,12 +43,16 @@ const volumesRule = (): EntryRule => {
     entry.path = path
     if (entry.type === 'Link') entry.linkpath = unwrapped(posix.normalize(entry.linkpath ?? ''))
     const [, name] = /^(?:data|services\/[^/]+)(?:\/|$)(.*)/s.exec(path) ?? []
+    // The tar of macOS stores the extended attributes of `NAME` as `._NAME`.
+    if (posix.basename(path).startsWith('._')) return E.right(false)
     // A volume of an HSM node may have no state.
     if (name === undefined || !(isState(topOf(name)) || /^(?:services\/?)?$/.test(name))) return E.right(false)
     const isFile = entry.type === 'File' || (entry.type === 'Link' && files.has(entry.linkpath ?? ''))
     if (isFile) files.add(path)
     const why = entryProblem(entry, name, isFile)
-    return why === undefined ? E.right(true) : E.left(why)
+    return why === undefined
+      ? E.right(true)
+      : E.left(entry.type === 'Link' ? `${why}. Unpack it with tar, and read that folder` : why)
   }
 }
 

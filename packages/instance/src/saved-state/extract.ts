@@ -7,6 +7,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { ReadEntry } from 'tar/read-entry'
 import { UnpackSync } from 'tar/unpack'
 import { isSystemError, systemReason } from '@hsmlab/adapter-node/local'
+import { expandSparse } from './expand-sparse.ts'
 
 /** `isUnwritable`: the file may be valid, but the data folder cannot be written. */
 export type UnpackFailure = Readonly<{ why: string; isUnwritable?: true }>
@@ -19,6 +20,15 @@ export type EntryRule = (
 
 const GZIP_FIRST_BYTE = 0x1f
 const UNWRITABLE: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT', 'EFBIG', 'EROFS'])
+
+/** The library extracts these types like the usual ones. `GNUDumpDir` is a folder in an incremental archive. */
+const SAME_TYPES: Partial<Record<ReadEntry['type'], ReadEntry['type']>> = {
+  OldFile: 'File',
+  ContiguousFile: 'File',
+  GNUDumpDir: 'Directory',
+}
+/** Members that have no file's content. */
+const LABELS: ReadonlySet<string> = new Set(['TapeVolumeHeader', 'SolarisACL'])
 
 const leadsOut = (path: string): boolean => path.startsWith('/') || path.split('/').includes('..')
 
@@ -34,6 +44,7 @@ export const extract = async (
 ): Promise<UnpackFailure | undefined> => {
   let [index, isGzip, hasEnded] = [0, false, false]
   let failure: UnpackFailure | undefined
+  let filtered: ReadEntry | undefined
   const fail = (cause: unknown): void => {
     const why = systemReason(cause)
     if (cause instanceof Error && 'code' in cause && UNWRITABLE.has(cause.code)) failure ??= { why, isUnwritable: true }
@@ -42,6 +53,8 @@ export const extract = async (
   }
   const filter = (path: string, entry: unknown): boolean => {
     if (!(entry instanceof ReadEntry)) return false
+    filtered = entry
+    entry.type = SAME_TYPES[entry.type] ?? entry.type
     const isWanted = leadsOut(path)
       ? E.left(`its entry ${JSON.stringify(path)} leads out of the data folder`)
       : rule(entry, { index, isGzip })
@@ -51,6 +64,12 @@ export const extract = async (
     return failure === undefined && E.isRight(isWanted) && isWanted.right
   }
   const files = new UnpackSync({ cwd: target, filter, strict: true, preserveOwner: false, noMtime: true })
+  // The library skips a member of an unknown type without calling the filter.
+  files.on('ignoredEntry', (entry: ReadEntry) => {
+    if (entry === filtered || LABELS.has(entry.type)) return
+    const why = `its entry ${JSON.stringify(entry.path)} has a type that hsmlab cannot read (${entry.type}). Unpack it with tar, and read that folder`
+    failure ??= { why }
+  })
   files.on('error', fail).on('eof', () => (hasEnded = true))
   try {
     const source = createReadStream(file)
@@ -62,6 +81,7 @@ export const extract = async (
     await pipeline(
       source,
       isGzip ? createGunzip({ chunkSize: 1 << 18 }) : new PassThrough(),
+      expandSparse,
       async (chunks: AsyncIterable<Buffer>) => {
         for await (const chunk of chunks) {
           if (!hasEnded) files.write(chunk)
