@@ -10,6 +10,6 @@ export { type Chaos, type SavedFaults, startChaos } from './faults/fault-control
 export { recordStop } from './journal/fault-records.ts'
 export type { Journal } from './journal/journal.ts'
 export { openOperatorLog } from './journal/open-operator-log.ts'
-export { type StoredJournal, storedJournal } from './journal/stored-journal.ts'
+export { type SeenOperator, type StoredJournal, storedJournal } from './journal/stored-journal.ts'
 export { sampleFigures } from './metrics/sample-figures.ts'
 export type { HistoryReader, Hosts, ScenarioRunner } from './services.ts'

@@ -16,6 +16,8 @@ import { addressText } from '../addresses/join-address.ts'
 /** The names of the streams on a link. Streams to a service's sockets use the socket's file name. */
 export const STREAMS = { greeting: 'greeting', methods: 'methods' } as const
 
+export type GreetedLink = ServiceLink & Readonly<{ operatorStartMicros: number }>
+
 export type GreetingOptions = Readonly<{
   operator: OperatorAddress
   hello: Omit<LinkHello, 'run'>
@@ -52,13 +54,13 @@ export const greetOperator = async ({
   hello,
   takes,
   servers,
-}: GreetingOptions): Promise<E.Either<LocalError, ServiceLink>> => {
+}: GreetingOptions): Promise<E.Either<LocalError, GreetedLink>> => {
   const at = addressText(operator)
   const unreachable = (why: string) =>
     E.left({ code: 'OperatorUnreachable', message: `The operator at ${at} cannot be reached: ${why}.` })
   const host = operator.host === COMPOSE_OPERATOR_HOST ? await lookUp(operator.host) : operator.host
   if (host === undefined) return unreachable('its host name cannot be resolved')
-  const { promise: decided, resolve: decide } = Promise.withResolvers<E.Either<LocalError, void>>()
+  const { promise: decided, resolve: decide } = Promise.withResolvers<E.Either<LocalError, number>>()
   const handlers: LocalHandlers<LinkMethods> = {
     hello: async () => E.right({ ...hello, run: RUN }),
     takeCredentials: unasked,
@@ -70,8 +72,8 @@ export const greetOperator = async ({
       decide(E.left(why))
       return E.right({})
     },
-    welcome: async () => {
-      decide(E.right(undefined))
+    welcome: async ({ startMicros = Number.MAX_SAFE_INTEGER }) => {
+      decide(E.right(startMicros))
       return E.right({})
     },
   }
@@ -83,7 +85,7 @@ export const greetOperator = async ({
     return E.left({ code: 'OtherOperator', message })
   }
   const verdict = await Promise.race([decided, dialed.right.closed.then(() => unreachable('the connection broke'))])
-  if (E.isRight(verdict)) return dialed
+  if (E.isRight(verdict)) return E.right({ ...dialed.right, operatorStartMicros: verdict.right })
   dialed.right.close()
   return verdict
 }

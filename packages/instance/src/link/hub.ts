@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { clientOver, type Link, listenForLinks } from '@hsmlab/adapter-node/link'
 import type { LinkState } from '@hsmlab/operator'
+import type { SeenOperator } from '@hsmlab/operator'
 import { LINK_METHODS, type LinkHello, type LinkMethods, type LocalClient, type LocalError } from '@hsmlab/operator-api'
 import { inTime } from '@hsmlab/ports'
 import { STREAMS } from './greet-operator.ts'
@@ -34,8 +35,8 @@ export type Hub = Links &
   Readonly<{
     port: number
     stateOf: (title: string) => LinkState
-    /** The last time at which a service had a link to an earlier operator, in microseconds on this machine's clock. */
-    predecessorSeenMicros: () => number | undefined
+    /** The earlier operator to which a service had a link last. */
+    predecessor: () => SeenOperator | undefined
     close: () => Promise<void>
   }>
 
@@ -54,7 +55,8 @@ export const openHub = async (
   const links = new Map<string, Readonly<{ link: Link; run: string }>>()
   const lostAt = new Map<string, number>()
   const states = new Map<string, LinkState>()
-  let seenMicros: number | undefined
+  const startMicros = systemClock.wallMicros()
+  let predecessor: SeenOperator | undefined
 
   /** A process on a copy of a service's folder must not run while the original runs. */
   const alone = async ({ title, run }: LinkHello): Promise<E.Either<Refusal, void>> => {
@@ -64,9 +66,13 @@ export const openHub = async (
     return refusal('AlreadyRunning', message)
   }
 
-  const keep = async ({ title, run, millisSincePing }: LinkHello, link: Link): Promise<void> => {
-    if (millisSincePing !== undefined && !states.has(title))
-      seenMicros = Math.max(seenMicros ?? 0, Math.round(systemClock.wallMicros() - millisSincePing * 1000))
+  const keep = async (
+    { title, run, millisSincePing, operatorStartMicros = Infinity }: LinkHello,
+    link: Link,
+  ): Promise<void> => {
+    const seenMicros = Math.round(systemClock.wallMicros() - (millisSincePing ?? Infinity) * 1000)
+    if (seenMicros > (predecessor?.seenMicros ?? 0) && !states.has(title))
+      predecessor = { startMicros: operatorStartMicros, seenMicros }
     links.get(title)?.link.close()
     links.set(title, { link, run })
     states.set(title, 'open')
@@ -86,7 +92,7 @@ export const openHub = async (
     const verdict = await admit(caller)
     const isKept = E.isRight(verdict) && hello.purpose === 'serve'
     if (isKept) void keep(hello, link)
-    const last = E.isLeft(verdict) ? client.call('refuse', verdict.left) : client.call('welcome', {})
+    const last = E.isLeft(verdict) ? client.call('refuse', verdict.left) : client.call('welcome', { startMicros })
     // The decision stands even if the caller does not confirm it. A broken link is removed when it closes.
     void (await inTime(systemClock, HELLO_MILLIS_MAX, last))
     if (!isKept) return link.close()
@@ -100,7 +106,7 @@ export const openHub = async (
     ...listening.right,
     of: (title) => links.get(title)?.link,
     stateOf: (title) => states.get(title) ?? 'never-opened',
-    predecessorSeenMicros: () => seenMicros,
+    predecessor: () => predecessor,
     sinceLost: (title) => performance.now() - (lostAt.get(title) ?? -Infinity),
   })
 }

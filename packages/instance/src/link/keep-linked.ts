@@ -1,8 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ServiceLink } from '@hsmlab/adapter-node/link'
 import type { Logger } from '@hsmlab/ports'
-import { type GreetingOptions, greetOperator } from './greet-operator.ts'
+import { type GreetedLink, type GreetingOptions, greetOperator } from './greet-operator.ts'
 import { isRefusal, type Refusal } from './refusal.ts'
 
 const RETRY_MILLIS = 250
@@ -19,11 +18,11 @@ export type OperatorLink = Readonly<{
  */
 export const keepLinked = async (greeting: () => GreetingOptions, logger: Logger): Promise<OperatorLink> => {
   let isClosed = false
-  let link: ServiceLink | undefined
+  let link: GreetedLink | undefined
 
   const greetAgain = (): ReturnType<typeof greetOperator> => {
     const { hello, ...options } = greeting()
-    const since = link && { millisSincePing: link.millisSincePing() }
+    const since = link && { millisSincePing: link.millisSincePing(), operatorStartMicros: link.operatorStartMicros }
     return greetOperator({ ...options, hello: { ...hello, ...since } })
   }
 

@@ -5,7 +5,7 @@ import { levelFolders, type LogFolders } from '@hsmlab/adapter-leveldb'
 import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
-import { openOperatorLog, type StoredJournal, storedJournal } from '@hsmlab/operator'
+import { openOperatorLog, type StoredJournal, type SeenOperator, storedJournal } from '@hsmlab/operator'
 import { OPERATOR_LOG } from '@hsmlab/operator-api'
 import type { Logger } from '@hsmlab/ports'
 
@@ -15,12 +15,12 @@ export type JournalOptions = Readonly<{
   /** The default keeps the log on the disk. */
   logs?: LogFolders | undefined
   /** When the services lost the previous operator, in microseconds on the machine's clock. */
-  lastSeenMicros?: number | undefined
+  predecessor?: SeenOperator | undefined
 }>
 
 /** Opens the operator's log in the background. A folder of an earlier version gets it now. */
 export const openJournal = (
-  { root, logger, logs = levelFolders, lastSeenMicros }: JournalOptions,
+  { root, logger, logs = levelFolders, predecessor }: JournalOptions,
   run: Readonly<{ isReset: boolean; isApart: boolean }>,
 ): StoredJournal => {
   const { operatorLog, operatorLogMarker } = instancePaths(root)
@@ -35,5 +35,5 @@ export const openJournal = (
     if (create && E.isRight(opened)) await writeFile(operatorLogMarker, '', { mode: 0o600 }).catch(() => undefined)
     return opened
   }
-  return storedJournal({ ...env, ...run, open, lastSeenMicros })
+  return storedJournal({ ...env, ...run, open, predecessor })
 }

@@ -101,7 +101,7 @@ export type OperatorServerOptions = Readonly<{
   /** In one process: the number of requests so far that may have changed something. */
   requestCount?: () => number
   logs?: JournalOptions['logs']
-  lastSeenMicros?: JournalOptions['lastSeenMicros']
+  predecessor?: JournalOptions['predecessor']
   onUserFault?: ((fault: Fault, isVoid?: boolean) => void) | undefined
   /** Receives the fault controller before the first request is served. */
   onChaos?: ((chaos: Chaos) => void) | undefined
@@ -158,7 +158,7 @@ const openOperator = async (
     faults: chaos.active,
     journal,
     isOneProcess: runMode === 'embedded',
-    isApart: isApart || options.lastSeenMicros !== undefined,
+    isApart: isApart || options.predecessor !== undefined,
     requestCount: options.requestCount,
   })
   const handlers = controlHandlers({

@@ -99,7 +99,7 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     ...remote,
     hosts: links.hosts,
     hasIam,
-    lastSeenMicros: links.hub.predecessorSeenMicros(),
+    predecessor: links.hub.predecessor(),
   })
   if (E.isLeft(server)) return server
   const close = async (): Promise<void> => {

@@ -33,14 +33,17 @@ export type StoredJournal = Journal &
     close: () => Promise<void>
   }>
 
+/** When an operator began to accept links, and when the services lost it, on the machine's clock. */
+export type SeenOperator = Readonly<{ startMicros: number; seenMicros: number }>
+
 export type JournalDeps = HasClock &
   HasLogger &
   Readonly<{
     open: () => Promise<E.Either<OperatorLogFailure, OperatorLog>>
     /** After a reset, the log continues from its checkpoint, and no start is recorded. */
     isReset: boolean
-    /** When the services lost the previous operator, on the machine's clock, if any of them knows. */
-    lastSeenMicros?: number | undefined
+    /** The previous operator, if any of the services knows it. */
+    predecessor?: SeenOperator | undefined
     /** The services start and stop by themselves, as containers do. */
     isApart?: boolean
   }>
@@ -62,13 +65,18 @@ const { evolve } = journalFold(HISTORY_ENTRIES_MAX)
 const startEvents = (
   stored: JournalState,
   toMicros: number,
-  { lastSeenMicros = 0, ...deps }: JournalDeps,
+  { predecessor, ...deps }: JournalDeps,
 ): ReadonlyArray<OperatorEvent> => {
   const { lastMicros, isRunning, activeFaults } = stored
-  const isApart = deps.isApart === true || lastSeenMicros > 0
+  const isApart = deps.isApart === true || predecessor !== undefined
   if (lastMicros === 0) return [{ type: 'ObservationBegan', isApart }]
-  const isSeen = isRunning && lastSeenMicros > lastMicros
-  const fromMicros = Math.min(toMicros, isSeen ? lastSeenMicros : lastMicros)
+  // An operator that began after the last record was killed before it recorded its start. Its end does not date the earlier one.
+  const isSeen =
+    isRunning &&
+    predecessor !== undefined &&
+    predecessor.startMicros <= lastMicros &&
+    predecessor.seenMicros > lastMicros
+  const fromMicros = Math.min(toMicros, isSeen ? predecessor.seenMicros : lastMicros)
   const isStartUnknown = isRunning && !isSeen
   return [
     ...unobservedEnds(stored, isStartUnknown ? toMicros : fromMicros),

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { payloadOf, recordKey } from '@hsmlab/event-store'
 import type { Disk, DiskReplacement } from '@hsmlab/ports'
 import { memoryDisk, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
-import { openOperatorLog, recordStop, type StoredJournal, storedJournal } from '../../src/index.ts'
+import { openOperatorLog, recordStop, type StoredJournal, type SeenOperator, storedJournal } from '../../src/index.ts'
 import { recordRestored } from '../../src/journal/fault-records.ts'
 import { type OperatorEvent, operatorFacts } from '../../src/journal/index.ts'
 
@@ -37,7 +37,7 @@ const machine = () => {
     recover: async () => E.right(undefined),
   }
   const open = () => openOperatorLog({ clock, logger, primitives, disk, replacement, create: true }, new Uint8Array(32))
-  const start = (more: { isReset?: boolean; lastSeenMicros?: number } = {}) =>
+  const start = (more: { isReset?: boolean; predecessor?: SeenOperator } = {}) =>
     storedJournal({ clock, logger, open, isReset: false, ...more })
   const inject = (journal: StoredJournal, id: string) =>
     journal.record({ type: 'FaultInjected', id, fault: FAULT, source: 'command', fromMicros: clock.wallMicros() })
@@ -88,7 +88,7 @@ for (const hasWitness of [true, false]) {
     const killMicros = clock.wallMicros()
     await first.close()
     await clock.advance(5000)
-    const second = start(hasWitness ? { lastSeenMicros: killMicros } : {})
+    const second = start(hasWitness ? { predecessor: { startMicros: lastMicros, seenMicros: killMicros } } : {})
     await second.loaded()
     const { faults, outages, unobserved } = second.history()
     const beginning = hasWitness ? { fromMicros: killMicros } : { fromMicros: lastMicros, isStartUnknown: true }
@@ -97,6 +97,18 @@ for (const hasWitness of [true, false]) {
     t.true((await stored(second)).includes('OutageEnded'))
   })
 }
+
+test('an operator that was killed before it recorded its start does not shorten the absence', async (t) => {
+  const { clock, start } = machine()
+  const [first, fromMicros] = [start(), clock.wallMicros()]
+  await first.loaded()
+  await first.close()
+  await clock.advance(20_000)
+  const toMicros = clock.wallMicros()
+  const third = start({ predecessor: { startMicros: toMicros - 10e6, seenMicros: toMicros - 5e6 } })
+  await third.loaded()
+  t.deepEqual(third.history().unobserved[1], { fromMicros, toMicros, isStartUnknown: true, isApart: true })
+})
 
 test("a start of the operator does not claim the end of Docker's faults", async (t) => {
   const { clock, logger, start, inject } = machine()

@@ -64,6 +64,8 @@ export const LinkHello = struct(
     isRestore: t.boolean,
     /** The time since the last ping on this service's previous link. It dates the end of an operator that was killed. */
     millisSincePing: t.number,
+    /** The `startMicros` of the `welcome` on that link. */
+    operatorStartMicros: t.number,
   },
 )
 export type LinkHello = t.TypeOf<typeof LinkHello>
@@ -84,7 +86,7 @@ export const LINK_METHODS = {
   takeFile: { params: struct({ path: t.string, mode: t.number }, { bytes: Base64Codec }), result: Nothing },
   /** For `join`: responds once the files and credentials are on disk. The operator then removes its own copies of the files. */
   keep: { params: Nothing, result: Nothing },
-  welcome: { params: Nothing, result: Nothing },
+  welcome: { params: t.partial({ startMicros: t.number }), result: Nothing },
   /**
    * Called repeatedly after `welcome`. The service stores the operator's records, and returns its own watermark. It delays the answer while
    * that watermark has the step `afterStep`.
