@@ -175,7 +175,12 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       const each = await callAny(proxies, (proxy) => proxy.calls())
       return E.isLeft(each) ? each : E.right({ calls: each.right.flatMap(({ calls }) => calls) })
     },
-    ...joinedRefusals(clock, deps, recordedFaults(chaos.journal)),
+    ...joinedRefusals(
+      clock,
+      deps,
+      recordedFaults(chaos.journal),
+      () => chaos.journal.history().unobserved[0]?.toMicros,
+    ),
     followCalls: followCalls(clock, () => [{ title: 'region', feedPage: region.feedPage }, ...proxies], chaos),
     ...joinedRecorder(() => [region, ...proxies]),
     ...joinedProfile(() => [region, ...proxies]),

@@ -6,6 +6,7 @@ import {
   type Refusal,
   type RefusalCauses,
   type RefusalMethods,
+  type ResultOf,
   type ServiceApi,
   type ServiceApis,
 } from '@hsmlab/operator-api'
@@ -18,6 +19,9 @@ type RefusalApi = ServiceApi<RefusalMethods>
 
 /** How long to wait for a service, which may be paused. */
 const TIMEOUT_MILLIS = 2000
+
+const OLDER =
+  'Earlier refusals are not listed. The history has those of the HSMs and of AWS calls: hsmlab audit report, or hsmlab events --all'
 
 const unanswered = (title: string): RefusalCauses => ({
   causes: [],
@@ -53,10 +57,13 @@ export const joinedRefusals = (
   clock: Clock,
   { region, proxies, monitor }: Pick<ServiceApis, 'region' | 'proxies'> & Readonly<{ monitor?: Monitor | undefined }>,
   chaos: FaultHistory,
+  /** When the instance first ran. */
+  firstMicros: () => number | undefined = () => undefined,
 ): RefusalApi => {
+  const services = () => [{ ...region, title: 'region' }, ...proxies]
   const askAll = <A>(ask: (service: RefusalApi) => CallResult<A>, ifSilent: (title: string) => A): Promise<A[]> =>
     Promise.all(
-      [{ ...region, title: 'region' }, ...proxies].map(async (service) => {
+      services().map(async (service) => {
         const result = await inTime(clock, TIMEOUT_MILLIS, ask(service))
         return result === undefined || E.isLeft(result) ? ifSilent(service.title) : result.right
       }),
@@ -64,15 +71,21 @@ export const joinedRefusals = (
   return {
     refusals: async (params) => {
       const askedMicros = clock.wallMicros()
-      const results = await askAll(
+      const titles = services().map(({ title }) => title)
+      const results = await askAll<ResultOf<RefusalMethods['refusals']>>(
         (service) => service.refusals(params),
         (title) => ({ refusals: [], silent: [title] }),
       )
+      const restarts = results.flatMap(({ sinceMicros: atMicros = 0 }, index) => {
+        const service = titles[index] ?? ''
+        return atMicros > (firstMicros() ?? Infinity) ? { service, atMicros, text: OLDER } : []
+      })
       const listed = {
         refusals: results
           .flatMap(({ refusals }) => refusals.map((each) => withFaults(chaos, each, harmOf(each))))
           .sort((a, b) => a.atMicros - b.atMicros),
         silent: results.flatMap(({ silent }) => silent),
+        ...(restarts.length > 0 && { restarts }),
         ...(params.withSearches === true && {
           emptySearches: results
             .flatMap(({ emptySearches = [] }) => emptySearches)

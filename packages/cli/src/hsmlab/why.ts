@@ -4,7 +4,7 @@ import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { type ExplainedSearch, timeText } from '@hsmlab/audit'
 import { visible } from '@hsmlab/base'
 import { runningTemporaryFolders } from '@hsmlab/instance'
-import { isFailure, isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/operator-api'
+import { isFailure, isProbe, LOCAL_ERROR, type Problem, type Refusal, type RefusalRestart } from '@hsmlab/operator-api'
 import { type Colour, verbatim } from './colour.ts'
 import { causeText } from './status/diagnosis-text.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
@@ -58,6 +58,13 @@ const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string =
 const silentText = (service: string): string =>
   `The service ${service} does not answer, so its refusals are missing. See: hsmlab status`
 
+const restartText = (restarts: ReadonlyArray<RefusalRestart>): ReadonlyArray<string> => {
+  const starts = restarts.map(({ service, atMicros }) => `${service} at ${timeText(atMicros)} UTC`)
+  return restarts
+    .slice(0, 1)
+    .map(({ text }) => `A restart or a reset has emptied this list: ${starts.join(', ')}. ${text}`)
+}
+
 /** A later diagnosis may add an outage to a refusal that was printed already. */
 const identityOf = (refusal: Refusal): string => JSON.stringify({ ...refusal, outages: undefined })
 
@@ -72,13 +79,14 @@ export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions
   withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('refusals', { withSearches: true })
     if (E.isLeft(answer)) return answer
-    const { refusals: listed, silent, outages, emptySearches: searches = [] } = answer.right
+    const { refusals: listed, silent, outages, emptySearches: searches = [], restarts: starts = [] } = answer.right
     const probes = foldsProbes ? listed.filter(isProbe) : []
     const all = listed.filter((each) => !probes.includes(each))
-    const clock = all.length + searches.length === 0 ? undefined : await movedClock(instance)
+    const clock = all.length + searches.length + starts.length === 0 ? undefined : await movedClock(instance)
     const refusals = clock === undefined ? [] : lastOf(all, last).map(onClock(clock))
     const emptySearches =
       clock === undefined ? [] : (await withCauses(instance, lastOf(searches, last))).map(onClock(clock))
+    const restarts = clock === undefined ? [] : starts.map(onClock(clock))
     const earlier = all.length - refusals.length + searches.length - emptySearches.length
     const parts = [
       ...(probes.length === 0 ? [] : [colour.faint(probesText(probes))]),
@@ -94,18 +102,18 @@ export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions
         .map((each) => ('sought' in each ? searchText(each, colour) : refusalText(each, colour))),
       ...(outages ?? []).map((cause) => causeText(cause, colour)),
       ...silent.map(silentText),
-      ...(clock?.notes ?? []),
     ]
     return E.right(
       commandResult(
         {
           refusals,
           silent,
+          ...(restarts.length > 0 && { restarts }),
           ...(emptySearches.length > 0 && { emptySearches }),
           ...(outages && { outages }),
           ...clock?.json,
         },
-        parts.length === 0 ? NONE : parts.join('\n\n'),
+        [...(parts.length === 0 ? [NONE] : parts), ...restartText(restarts), ...(clock?.notes ?? [])].join('\n\n'),
       ),
     )
   })
@@ -135,12 +143,15 @@ export const followRefusals = (
     const readClock = clockFollower(instance, warn)
     let known: ReadonlySet<string> | undefined
     const settled = searchFollower(last)
-    const probed = new Set<string>()
+    const [probed, started] = [new Set<string>(), new Set<number>()]
     let wereSilent: ReadonlyArray<string> = []
     while (!stopping.signal.aborted) {
       const answer = await control.call('refusals', { withSearches: true })
       if (E.isLeft(answer)) return answer.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : answer
-      const { refusals: listed, silent, outages = [], emptySearches = [] } = answer.right
+      const { refusals: listed, silent, outages = [], emptySearches = [], restarts = [] } = answer.right
+      const newStarts = restarts.filter(({ atMicros }) => !started.has(atMicros))
+      if (newStarts.length > 0) restartText(newStarts.map(onClock(await readClock()))).forEach(warn)
+      for (const { atMicros } of newStarts) started.add(atMicros)
       const probes = foldsProbes ? listed.filter(isProbe) : []
       const refusals = listed.filter((each) => !probes.includes(each))
       if (probes.some(({ call }) => !probed.has(call))) warn(probesText(probes))

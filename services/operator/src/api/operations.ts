@@ -94,7 +94,9 @@ export const apiOperations = (
       handlers.refusalCauses({}, collecting()),
     ])
     if (E.isLeft(latest)) return latest
-    return E.isLeft(causes) ? causes : E.right({ ...latest.right, summary: refusalSummary(causes.right) })
+    return E.isLeft(causes)
+      ? causes
+      : E.right({ ...latest.right, restarts: latest.right.restarts ?? [], summary: refusalSummary(causes.right) })
   },
   getClock: () => handlers.clock({}, collecting()),
   forwardClock: async (given) => {

@@ -37,16 +37,26 @@ export const Refusal = struct(
 )
 export type Refusal = t.TypeOf<typeof Refusal>
 
+/** A service whose list begins later than the instance's history, at `atMicros`. `text` says where the older refusals are. */
+export const RefusalRestart = t.strict({ service: t.string, atMicros: t.number, text: t.string })
+export type RefusalRestart = t.TypeOf<typeof RefusalRestart>
+
 export const REFUSAL_METHODS = {
   /**
    * The latest refusals, oldest first. `silent` lists the services that did not respond, whose refusals are missing. `outages` are the
    * current outages that keep calls from arriving, so that they leave no refusal. `withSearches` adds `emptySearches`, oldest first.
+   * A service gives `sinceMicros`, the start of its list, from which the operator derives `restarts`.
    */
   refusals: {
     params: t.partial({ withSearches: t.boolean }),
     result: struct(
       { refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) },
-      { outages: t.readonlyArray(OutageCause), emptySearches: t.readonlyArray(EmptySearch) },
+      {
+        outages: t.readonlyArray(OutageCause),
+        emptySearches: t.readonlyArray(EmptySearch),
+        sinceMicros: t.number,
+        restarts: t.readonlyArray(RefusalRestart),
+      },
     ),
   },
   /**
@@ -69,6 +79,7 @@ export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | 'outage
 
 /** The latest refusals of one service, in memory. */
 export interface LatestRefusals {
+  readonly sinceMicros?: number
   /** A repeated refusal only increments a count, so that a retrying program does not evict the other entries. */
   readonly add: (refusal: NewRefusal) => void
   /** The oldest first. */
@@ -96,6 +107,7 @@ export const latestRefusals = (now: () => number): LatestRefusals => {
   const kept = new Map<string, Refusal>()
   const counter = causeCounter()
   return {
+    sinceMicros: now(),
     add: ({ faults = [], ...refusal }) => {
       const texts = Object.entries(refusal).flatMap(([name, text]) =>
         text === undefined ? [] : [[name, shortened(text)]],

@@ -8,12 +8,17 @@ const RESTARTED = 'A service was restarted, so its earlier refusals are unknown.
 
 /** Lists the refusals of a service in this process. */
 export const refusalHandlers = (
-  { all, causes }: Omit<LatestRefusals, 'add'>,
+  { all, causes, sinceMicros: startMicros = 0 }: Omit<LatestRefusals, 'add'>,
   earlier?: EarlierRefusals,
   emptySearches: () => ReadonlyArray<EmptySearch> = () => [],
 ): ServiceApi<RefusalMethods> => ({
   refusals: async ({ withSearches }) =>
-    E.right({ refusals: all(), silent: [], ...(withSearches === true && { emptySearches: emptySearches() }) }),
+    E.right({
+      refusals: all(),
+      silent: [],
+      sinceMicros: startMicros,
+      ...(withSearches === true && { emptySearches: emptySearches() }),
+    }),
   refusalCauses: async ({ sinceMicros }) => {
     if (sinceMicros === undefined || earlier === undefined) return E.right(causes())
     const missing = earlier.startMicros > sinceMicros ? [RESTARTED] : []

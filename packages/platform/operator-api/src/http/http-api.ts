@@ -1,4 +1,5 @@
 import * as t from 'io-ts'
+import { RefusalRestart } from '../calls/refusals.ts'
 import { CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from '../methods/control-methods.ts'
 import { ApiStatus } from '../status/instance-status.ts'
 import { type FaultParams, flagParam, numberParam } from '../faults/fault-params.ts'
@@ -65,7 +66,11 @@ export const API_OPERATIONS = {
     method: 'GET',
     path: '/v1/refusals',
     summary: 'List the latest refused PKCS#11 and AWS calls, with cause and fix, and summarize them as text',
-    result: t.strict({ ...CONTROL_METHODS.refusals.result.types[0].type.props, summary: t.string }),
+    result: t.strict({
+      ...CONTROL_METHODS.refusals.result.types[0].type.props,
+      restarts: t.readonlyArray(RefusalRestart),
+      summary: t.string,
+    }),
   },
   getClock: { method: 'GET', path: '/v1/clock', summary: "Show the Region's time", result: clock.result },
   forwardClock: {
