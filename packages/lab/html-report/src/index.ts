@@ -1,4 +1,4 @@
-export { escaped, html, type Markup, multiline, NOTHING } from './markup.ts'
+export { escaped, html, type Markup, multiline, NOTHING, withBreaks } from './markup.ts'
 export { htmlPage } from './page.ts'
 export { chart, type Frame, legend, line, linear, logarithmic, rows, stacks } from './plot.ts'
 export { seconds } from './quantities.ts'

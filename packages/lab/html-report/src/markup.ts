@@ -32,4 +32,7 @@ export const html = (strings: TemplateStringsArray, ...parts: ReadonlyArray<Inte
 /** Text whose line feeds are kept, for `pre`. */
 export const multiline = (text: string): Markup => ({ markup: text.split(/\r?\n/).map(escaped).join('\n') })
 
+/** A message of hsmlab that may have several lines, outside `pre`. */
+export const withBreaks = (text: string): Markup => ({ markup: text.split(/\r?\n/).map(escaped).join('<br />') })
+
 export const NOTHING: Markup = { markup: '' }

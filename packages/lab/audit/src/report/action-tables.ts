@@ -132,7 +132,7 @@ export const countedText = ({ usesCountedSinceMicros: since, broken }: Coverage)
 /** Warnings about gaps and unreadable logs. */
 export const lackTexts = ({ gaps, broken }: Pick<Coverage, 'gaps' | 'broken'>): ReadonlyArray<string> => [
   ...gapNotes({ gaps }),
-  ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
+  ...broken.flatMap(({ message }) => `INCOMPLETE: ${message}`.split('\n')),
 ]
 
 /** Notes on the clock, on resets, on what no log records, and on times that are known only by their minute. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { html, type Markup, NOTHING } from '@hsmlab/html-report'
+import { html, type Markup, NOTHING, withBreaks } from '@hsmlab/html-report'
 import type { Evidence, Finding } from '../findings/finding.ts'
 import { type FindingGroup, findingGroups, groupTexts, subjectNamer } from '../findings/overview.ts'
 import { SEVERITIES } from '../findings/rules.ts'
@@ -28,7 +28,7 @@ const summaryRow = (group: FindingGroup, nameOf: NameOf): Markup => {
 
 /** The findings at the end of the period: their numbers by severity, and one row for each rule. */
 export const findingsSection = ({ findings: found }: AuditPeriod): Markup => {
-  if (E.isLeft(found)) return html`<p class="broken">NOT CHECKED: ${person(found.left.message)}</p>`
+  if (E.isLeft(found)) return html`<p class="broken">NOT CHECKED: ${withBreaks(found.left.message)}</p>`
   const { findings, atMicros, broken, notes: unchecked } = found.right
   const nameOf = subjectNamer(found.right)
   const rows = findingGroups(findings).map((group) => summaryRow(group, nameOf))

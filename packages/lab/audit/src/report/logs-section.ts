@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/base'
-import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
+import { html, type Markup, multiline, NOTHING, withBreaks } from '@hsmlab/html-report'
 import { gapLines } from '../gap-notes.ts'
 import { SINK_LOG } from '../logs/log-identity.ts'
 import type { CheckpointResult } from '../provable/signer.ts'
@@ -15,7 +15,9 @@ import { type AuditPeriod, unobservedIn } from './period.ts'
 /** The logs that contradict a stored checkpoint. This can reveal that an HSM's log and the audit sink's were rolled back together. */
 export const contradictions = (logs: AuditPeriod['logs']): ReadonlyArray<string> =>
   logs.flatMap(({ published }) =>
-    E.isLeft(published) && published.left.code === 'CheckpointRefused' ? `NOT SIGNED: ${published.left.message}` : [],
+    E.isLeft(published) && published.left.code === 'CheckpointRefused'
+      ? `NOT SIGNED: ${published.left.message}`.split('\n')
+      : [],
   )
 
 /** Whether no log lacks a record or has an altered one, as far as every check can tell. */
@@ -58,14 +60,14 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
 const logRow = ({ ranges, verified }: AuditPeriod, { name: hsmId, published }: CheckpointResult): Markup => {
   const own = ranges.get(hsmId)
   const problems = hsmProblems(verified, hsmId)
-  const details = problems.map(({ text }) => html`<br />${text}`)
+  const details = problems.map(({ text }) => html`<br />${withBreaks(text)}`)
   const state = hsmStateText(verified, hsmId)
   return html`<tr>
     <td class="short">${hsmId}</td>
     <td data-label="Records">${own === undefined ? 'none' : `${own.count}: ${own.first} to ${own.last}`}</td>
     <td class="${problems.length === 0 ? 'held' : 'broken'}">${state}${details}</td>
     <td data-label="Checkpoint">
-      ${E.isRight(published) ? countText(published.right.records, 'record') : published.left.message}
+      ${E.isRight(published) ? countText(published.right.records, 'record') : withBreaks(published.left.message)}
     </td>
   </tr>`
 }

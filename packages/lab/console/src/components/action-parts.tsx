@@ -52,7 +52,7 @@ export const Losses = ({
       </p>
     ))}
     {broken.map(({ log, message }) => (
-      <p key={log} class="notice">{`The history may lack records. ${message}`}</p>
+      <p key={log} class="notice lines">{`The history may lack records. ${message}`}</p>
     ))}
     {gaps.map(({ log, why, fromMicros, toMicros, isMisdated }) => (
       <p key={`${log} ${toMicros}`} class="notice">

@@ -4,8 +4,13 @@ import type { Loadable } from '../loadable.ts'
 import { WithKeyLinks } from './key-link.tsx'
 
 const Problem = ({ text }: Readonly<{ text: string }>): JSX.Element => (
-  <p class="notice lines" role="alert">
-    <WithKeyLinks text={text} />
+  <p class="notice" role="alert">
+    {text.split('\n').map((line, index) => (
+      <span key={line}>
+        {index > 0 && <br />}
+        <WithKeyLinks text={line} />
+      </span>
+    ))}
   </p>
 )
 

@@ -45,7 +45,7 @@ export const Notice = ({
         <Command text={UP} />
       </details>
       {problems.value.map((problem) => (
-        <p key={problem} class="bad" role="alert">
+        <p key={problem} class="bad lines" role="alert">
           {problem}
         </p>
       ))}

@@ -127,7 +127,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       <p class="m f">{chosen && injectFault(chosen.fault, seconds.value)}</p>
       <Consent call={call} />
       {refused.value !== '' && (
-        <p class="bad" role="alert">
+        <p class="bad lines" role="alert">
           {refused.value}
         </p>
       )}

@@ -146,7 +146,7 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         {report && summaryOf(report, rows.length, answer?.omitted.findings ?? 0)}
       </Head>
       {report?.broken.map(({ log, message }) => (
-        <p key={log} class="notice">{`Findings may be missing. ${message}`}</p>
+        <p key={log} class="notice lines">{`Findings may be missing. ${message}`}</p>
       ))}
       <ListFrame
         slice={{ items, from: 0, total: items.length }}

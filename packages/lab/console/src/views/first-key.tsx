@@ -60,7 +60,7 @@ const Step = ({ call, task, login: { username, password }, verb, onDone, childre
         </button>
       </div>
       {problem !== undefined && (
-        <p class="bad" role="alert">
+        <p class="bad lines" role="alert">
           {problem}
         </p>
       )}

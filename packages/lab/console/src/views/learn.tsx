@@ -107,7 +107,7 @@ const ExerciseView = ({ selected, call }: Readonly<{ selected: Progress; call: C
         <List selected={exercise.name} />
         <div>
           <section class="own" aria-label="Before the first step">
-            <p class="f">{problem ?? preparation(exercise, dataDirectory).text}</p>
+            <p class="f lines">{problem ?? preparation(exercise, dataDirectory).text}</p>
             <Command
               text={problem === undefined ? prepareExercise(exercise, dataDirectory) : learnElsewhere(exercise)}
             />

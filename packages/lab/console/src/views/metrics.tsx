@@ -111,7 +111,7 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <>
       <Head title="Metrics" command={METRICS}>
         {answer && `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured.`}
-        {problem !== undefined && `The charts cannot be read. ${problem}`}
+        {problem !== undefined && <span class="lines">{`The charts cannot be read. ${problem}`}</span>}
         {answer === undefined && problem === undefined && 'Reading the history …'}
       </Head>
       <div class="bar">

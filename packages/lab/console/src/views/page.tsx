@@ -71,15 +71,15 @@ export const Page = ({
     <main class={connection.value === 'live' ? '' : 'stale'} aria-busy={isBehind.value}>
       {notice}
       {connection.value !== 'live' && (
-        <p class="notice" role="alert">
+        <p class="notice lines" role="alert">
           {PROBLEMS[connection.value]}
         </p>
       )}
       {connection.value === 'live' && historyView.value !== undefined && historyProblem.value !== undefined && (
-        <p class="notice" role="alert">{`The history may be outdated. ${historyProblem.value}`}</p>
+        <p class="notice lines" role="alert">{`The history may be outdated. ${historyProblem.value}`}</p>
       )}
       {healProblem.value !== undefined && (
-        <p class="notice" role="alert">{`The fault was not healed: ${healProblem.value}`}</p>
+        <p class="notice lines" role="alert">{`The fault was not healed: ${healProblem.value}`}</p>
       )}
       <ScopeBar />
       {view.value === 'region' && <Region call={call} />}

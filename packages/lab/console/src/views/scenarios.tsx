@@ -66,14 +66,14 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
         <li key={text}>
           <span class={`dot ${holds ? '' : 'bad'}`}>{text}</span>
           <br />
-          <small class="f">{found}</small>
+          <small class="f lines">{found}</small>
         </li>
       ))}
       {report.promises.map(({ id, text, verdict, found }) => (
         <li key={id}>
           <span class={`dot ${TONES[verdict]}`}>{text}</span>
           <br />
-          <small class="f">{`${verdict}: ${found}`}</small>
+          <small class="f lines">{`${verdict}: ${found}`}</small>
         </li>
       ))}
     </ul>
@@ -97,7 +97,7 @@ const Result = ({ run }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
           <span class={`dot ${TONES[report.verdict]}`}>{report.verdict}</span>
         )}
       </div>
-      {problem !== undefined && <p class="bad">{problem}</p>}
+      {problem !== undefined && <p class="bad lines">{problem}</p>}
       {report && <Found report={report} />}
       {lines.length > 0 && <pre tabIndex={0}>{lines.join('\n')}</pre>}
     </section>

@@ -1,5 +1,5 @@
 import { countText } from '@hsmlab/base'
-import { html, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
+import { html, type Markup, multiline, NOTHING, seconds, withBreaks } from '@hsmlab/html-report'
 import { codeText, errorsText } from '../evaluate/format.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
 import { fixLine } from './incident.ts'
@@ -8,9 +8,6 @@ import { recordingLines, whenText } from './text.ts'
 
 const outputBlock = (output: ReadonlyArray<string> = []): Markup =>
   output.length === 0 ? NOTHING : html`<pre>${multiline(output.join('\n'))}</pre>`
-
-export const withBreaks = (text: string): Markup =>
-  html`${text.split('\n').map((line, i) => html`${i === 0 ? NOTHING : html`<br />`}${line}`)}`
 
 /** The assertions, steps and promises that failed the run. */
 export const brokenTable = ({ assertions, events, promises }: Report): Markup => {

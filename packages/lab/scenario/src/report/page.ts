@@ -1,5 +1,5 @@
 import { countText } from '@hsmlab/base'
-import { type Frame, html, htmlPage, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
+import { type Frame, html, htmlPage, type Markup, multiline, NOTHING, seconds, withBreaks } from '@hsmlab/html-report'
 import { clientName, percent, unitOf } from '../evaluate/format.ts'
 import {
   alarmChart,
@@ -12,7 +12,7 @@ import {
   servedChart,
   stateChart,
 } from './charts.ts'
-import { brokenTable, callTable, withBreaks, failureTable, historyTable } from './page-findings.ts'
+import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
 import { incidentLines } from './incident.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
 import { aboutSubject, assertionVerdict, limitLines, countsText, succeeded, verdictLines } from './text.ts'
