@@ -7,7 +7,7 @@ import { until } from '../support/until.ts'
 
 for (const args of [[], ['--nats', 'local']]) {
   test.serial(
-    `an HSM that is deleted while the audit sink is down loses records only after 30 seconds${args.length > 0 ? ', and none over NATS' : ''}`,
+    `an HSM that is deleted while the audit sink is down for 30 seconds ${args.length > 0 ? 'is read from JetStream' : 'is not complete without the feed'}`,
     async (t) => {
       if (args.length > 0) {
         const binary = requireTool(t, 'nats-server')
@@ -33,6 +33,7 @@ for (const args of [[], ['--nats', 'local']]) {
       t.is((await hsmlab('audit', 'verify')).status, 0)
 
       await hsmlab('chaos', 'kill-service', 'audit-sink')
+      if (args.length === 0) await hsmlab('chaos', 'feed-down')
       await remove(second)
       const decommissions = () => hsmlab('events', '--all', '--log', 'controller', '--type', 'HsmDecommissioned')
       await until(decommissions, ({ text }) => text.includes(second ?? ''))

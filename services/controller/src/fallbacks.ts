@@ -20,6 +20,7 @@ export const fallbackProblems = (plane: ControlPlane): ReadonlyArray<LogProblem>
     const hsm = hsmsOf(cluster).find((each) => hasFallenBack(plane, cluster, each))
     if (hsm === undefined) return []
     const message = `No HSM of ${cluster.clusterId} had intact storage, so ${hsm.hsmId} was restored from ${hsm.restoredFrom}. Keys and users that were created or changed after that backup are lost.
+  If the old HSMs' logs are readable, this names them, with a TIME just before the failure: hsmlab replay --diff TIME
   To get them back, restore a copy of the data folder (under Compose, of all volumes), or start a new one from a saved state: hsmlab up --from FILE`
     return [{ log: hsm.hsmId, kind: 'history-damaged', message }]
   })
