@@ -1,5 +1,6 @@
 import type {
   CallResult,
+  EventsQuery,
   ClusterSummary,
   ControlMethods,
   HistoryMethods,
@@ -26,6 +27,9 @@ export type HistoryReader = <Name extends keyof HistoryMethods>(
   params: ParamsOf<HistoryMethods[Name]>,
   onGone: (stop: () => void) => void,
 ) => CallResult<ResultOf<HistoryMethods[Name]>>
+
+/** Returns the JSON of a page of events. It stays text, because parsing it would delay the instance's calls. */
+export type EventFeed = (query: EventsQuery) => CallResult<string>
 
 /** Lists, invites and forgets the hosts of services that run as separate processes. */
 export type Hosts = ServiceApi<HostMethods> &

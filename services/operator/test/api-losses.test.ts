@@ -16,7 +16,9 @@ for (const [operation, body] of REQUESTS) {
     const act = async () => E.right({ isDone: (isDone = true) })
     const foresee = async () => forecast
     const handlers = { faultLosses: foresee, clockLosses: foresee, chaosInject: act, clockForward: act }
-    const result = await apiOperations(handlers as unknown as LocalHandlers<ControlMethods>)[operation]({
+    const result = await apiOperations(handlers as unknown as LocalHandlers<ControlMethods>, async () => E.right('{}'))[
+      operation
+    ]({
       ...body,
       ...more,
     })

@@ -7,6 +7,7 @@ const MIDNIGHT = Date.parse('2027-01-05T00:00:00Z') * 1000
 
 const event = (text: string, more: Partial<ListedEvent> = {}): ListedEvent => ({
   log: 'hsm-aaaaaaaaaaa',
+  cursor: '',
   position: 7,
   atMicros: MIDNIGHT,
   type: 'KeyDeleted',

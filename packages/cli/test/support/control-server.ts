@@ -151,6 +151,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   streamLog: notHere,
   liveState: notHere,
   storedLog: notHere,
+  logContext: notHere,
   logEnd: notHere,
   logKey: notHere,
   verifyFiles: notHere,

@@ -1,21 +1,12 @@
-import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { allActions, answerSigning, checkEvidence, clockLosses, faultLosses, findings, keyHistory } from '@hsmlab/audit'
 import { HISTORY_METHODS, type Problem } from '@hsmlab/operator-api'
 import { boundedActions, boundedFindings, boundedHistory } from './bounded.ts'
+import { lowerPriority } from './lower-priority.ts'
 import { type HistoryCrash, type HistoryRequest, isUrgent } from './messages.ts'
 
 /** The program that the operator starts for each request of the console or the HTTP API about the history. */
-
-/** Gives the calls of applications priority over this process. */
-const lowerPriority = (): void => {
-  try {
-    setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
-  } catch {
-    // The priority is already lower.
-  }
-}
 
 const resultOf = async ({ dataDirectory, method, params }: HistoryRequest): Promise<E.Either<Problem, object>> => {
   if (method === 'sign') return answerSigning(dataDirectory, params)

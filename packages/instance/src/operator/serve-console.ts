@@ -10,6 +10,7 @@ import type { HttpHead, Logger } from '@hsmlab/ports'
 import type { StartFailure } from '../start-failure.ts'
 import { consoleAccess, type Environment } from './console-access.ts'
 import type { TunnelTargets } from './tunnel-targets.ts'
+import { feedProcess } from './feed-process.ts'
 
 /**
  * - `isChosen`: the user requires this port. Otherwise a free port is used if this one is taken.
@@ -71,8 +72,10 @@ export const serveConsole = async (
   if (E.isLeft(access)) return E.left({ _tag: 'ConsoleSettingInvalid', why: access.left })
   const { token, ca, identity: tls } = access.right
   const isContained = publishedAt !== undefined || isInContainer()
+  const feed = feedProcess(root)
   const page = openConsole({
     handlers,
+    eventFeed: feed.eventFeed,
     token,
     version,
     ca,
@@ -102,6 +105,7 @@ export const serveConsole = async (
     ],
     close: async () => {
       page.close()
+      feed.close()
       await close()
     },
   })

@@ -13,6 +13,7 @@ import {
 } from '@hsmlab/operator-api'
 import { type HttpHandler, type HttpIncoming, type HttpResponse, readWhole } from '@hsmlab/ports'
 import { hasToken, isFromOtherOrigin, isInTheClear, type PeerAt, TLS_REQUIRED } from '../console/guard.ts'
+import type { EventFeed } from '../services.ts'
 import { type ApiError, apiOperations, type RequestValues, invalid } from './operations.ts'
 
 const BODY_SIZE_MAX = 65_536
@@ -22,6 +23,7 @@ const WHAT = '{what}'
 const STATUSES: Readonly<Record<string, number>> = {
   InvalidArgument: 400,
   ActionUnknown: 400,
+  CursorInvalid: 400,
   HsmUnknown: 400,
   ServiceUnknown: 400,
   ZoneUnknown: 400,
@@ -34,10 +36,12 @@ const STATUSES: Readonly<Record<string, number>> = {
   MethodNotAllowed: 405,
   ConnectionClosed: 503,
   NotBack: 503,
+  NotRunning: 503,
   ServiceAway: 503,
   TooManyQuestions: 503,
 }
 
+/** A string is JSON already. */
 const json = (status: number, value: unknown, headers: HttpResponse['headers'] = {}): HttpResponse => ({
   status,
   headers: {
@@ -46,7 +50,7 @@ const json = (status: number, value: unknown, headers: HttpResponse['headers'] =
     'cache-control': 'no-store',
     ...headers,
   },
-  body: `${JSON.stringify(value)}\n`,
+  body: `${typeof value === 'string' ? value : JSON.stringify(value)}\n`,
 })
 
 const refuse = ({ code, message, losses }: ApiError, headers?: HttpResponse['headers']): HttpResponse =>
@@ -86,7 +90,8 @@ const readGiven = async (
     if (segment === undefined) return invalid(`${key} has a % that begins no escape of UTF-8. Write % itself as %25.`)
     if (values.some(([known]) => known === key)) return invalid(`${key} is given twice.`)
     const param = Object.hasOwn(query, key) ? query[key] : undefined
-    values.push([key, param === undefined ? segment : valueFromArgument(param, segment)])
+    const isFlag = param?.kind === 'flag' && (segment === 'true' || segment === 'false')
+    values.push([key, isFlag ? segment === 'true' : param === undefined ? segment : valueFromArgument(param, segment)])
   }
   return E.right(Object.fromEntries(values))
 }
@@ -99,8 +104,9 @@ export const apiHandler = (
   handlers: LocalHandlers<ControlMethods>,
   token: string,
   peerAt: PeerAt,
+  eventFeed: EventFeed,
 ): HttpHandler<HttpIncoming> => {
-  const operations = apiOperations(handlers)
+  const operations = apiOperations(handlers, eventFeed)
   const all = Object.entries(API_OPERATIONS) as ReadonlyArray<[keyof ApiOperations, ApiOperation]>
   return async (incoming) => {
     const { method, path } = incoming
@@ -123,6 +129,7 @@ export const apiHandler = (
     const [id, operation] = found
     const given = await readGiven(operation, incoming)
     const answer = E.isLeft(given) ? given : await operations[id](given.right)
-    return E.isLeft(answer) ? refuse(answer.left) : json(200, operation.result.encode(answer.right))
+    if (E.isLeft(answer)) return refuse(answer.left)
+    return json(200, typeof answer.right === 'string' ? answer.right : operation.result.encode(answer.right))
   }
 }

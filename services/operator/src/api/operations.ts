@@ -20,6 +20,7 @@ import {
   type WorkDone,
   writtenArguments,
 } from '@hsmlab/operator-api'
+import type { EventFeed } from '../services.ts'
 
 /** The values of a request, from its path, its query or its body. */
 export type RequestValues = Readonly<Record<string, unknown>>
@@ -65,6 +66,7 @@ const withSlot =
 /** Implements the operations of the HTTP API with the methods of the control socket. */
 export const apiOperations = (
   handlers: LocalHandlers<ControlMethods>,
+  eventFeed: EventFeed,
 ): Readonly<Record<keyof ApiOperations, (given: RequestValues) => Promise<E.Either<ApiError, unknown>>>> => ({
   getStatus: () => handlers.status({ diagnose: true }, collecting()),
   listFaults: () => handlers.chaosList({}, collecting()),
@@ -134,6 +136,11 @@ export const apiOperations = (
     return wrong === undefined
       ? handlers.keyStory({ ...given, name: String(given['name']) }, collecting())
       : invalid(wrong)
+  },
+  listEvents: async (given) => {
+    if ('after' in given && 'from' in given) return invalid('from is only for a request without a cursor.')
+    const wrong = validationError(API_OPERATIONS.listEvents.query, given)
+    return wrong === undefined ? eventFeed(given) : invalid(wrong)
   },
   listFindings: async (given) => {
     const wrong = validationError(API_OPERATIONS.listFindings.query, given)

@@ -24,6 +24,7 @@ import {
   readWhole,
 } from '@hsmlab/ports'
 import { apiHandler } from '../api/api-handler.ts'
+import type { EventFeed } from '../services.ts'
 import { type LoginCodes, loginCodes } from './login-codes.ts'
 import { replyStream } from './reply-stream.ts'
 import { type PeerAt, refuseStranger, refuseWithoutToken } from './guard.ts'
@@ -33,6 +34,7 @@ export type ConsoleFile = Readonly<{ type: string; bytes: Uint8Array }>
 
 export type ConsoleOptions = Readonly<{
   handlers: LocalHandlers<ControlMethods>
+  eventFeed: EventFeed
   token: string
   version: string
   clock: Clock
@@ -99,8 +101,18 @@ const lasts = (request: unknown): boolean =>
  * Serves the console page, the HTTP API under `/v1/`, and the methods of the control socket at `CALL_PATH`. A request to that route is one
  * line of the socket protocol. The response has the reply lines, with the result last.
  */
-export const openConsole = ({ handlers, token, version, clock, random, peerAt, ca, file }: ConsoleOptions): Console => {
-  const api = apiHandler(handlers, token, peerAt)
+export const openConsole = ({
+  handlers,
+  eventFeed,
+  token,
+  version,
+  clock,
+  random,
+  peerAt,
+  ca,
+  file,
+}: ConsoleOptions): Console => {
+  const api = apiHandler(handlers, token, peerAt, eventFeed)
   const open = new Set<() => void>()
   const codes = loginCodes(clock, random)
 

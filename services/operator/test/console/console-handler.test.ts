@@ -13,6 +13,7 @@ const PEERS: Readonly<Record<string, Peer>> = { '172.17.0.1': 'published-port', 
 const open = (handlers: Partial<LocalHandlers<ControlMethods>> = {}) =>
   openConsole({
     handlers: handlers as LocalHandlers<ControlMethods>,
+    eventFeed: async (query) => E.right(JSON.stringify(query)),
     token: TOKEN,
     version: '0.3.0',
     clock: { wallMicros: () => 0, monotonicMillis: () => 0, after: () => () => undefined },

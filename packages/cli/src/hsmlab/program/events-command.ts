@@ -13,14 +13,15 @@ const HELP = `
 The columns are the time in UTC, the source, and what happened. The source is
 the zone of an HSM, a service, FAULT for a fault that was injected, or OUTAGE
 for its observed effect. In a pipe, each event is one line, which also has its
-position and its type. --json prints one event per line, with its data. No
-output contains key material or a password hash.
+position and its type. --json prints one event per line, with its data and
+its cursor. No output contains key material or a password hash.
 ${POINTS_HELP}
 
 Examples:
   hsmlab events --key orders            the events of one key on all HSMs
   hsmlab events --since 10m             the last ten minutes
   hsmlab events --follow --from now     new events, as they happen
+  hsmlab events --cursor-file seen      the events since the last such call
   hsmlab events --type KeyDeleted       all deletions of keys
   hsmlab events --type fault,outage     what was broken, and when
 
@@ -44,7 +45,14 @@ export const addEventsCommand = (program: Command, context: Context): Command =>
     .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN')
     .option('--from <POINT>', 'start at this point')
     .option('--to <POINT>', 'end at this point, including its whole day, minute or second')
-    .option('-n, --lines <N>', 'list only the last N events, before any new ones', wholeNumber(0, LINES_MAX))
+    .addOption(
+      new Option('--after-cursor <CURSOR>', 'continue after the event with this cursor').conflicts([
+        'from',
+        'cursorFile',
+      ]),
+    )
+    .option('--cursor-file <FILE>', 'continue after the cursor in this file, and save the new cursor there')
+    .option('-n, --lines <N>', 'list only the last N events, or the first N after a cursor', wholeNumber(0, LINES_MAX))
     .option('--all', 'include routine events, such as sessions, key uses and AWS calls')
     .addOption(new Option('-f, --follow', 'go on with new events until Ctrl-C').conflicts('to'))
     .addHelpText('after', HELP)

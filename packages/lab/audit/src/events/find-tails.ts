@@ -21,7 +21,7 @@ import { lastEvents } from './last-events.ts'
 import type { ListedEvent } from './listed-event.ts'
 import { hasMachineTime } from './log-decoder.ts'
 import { logTail, type LogTail } from './log-tail.ts'
-import { type EventFilter, isLogSelected, namesKeysOf, typesIn } from './selection.ts'
+import { type EventFilter, isResuming, namesKeysOf, neededSources, selectsFrom } from './selection.ts'
 
 const FIRST_TAIL_RECORDS = 64
 const GROWTH = 4
@@ -59,7 +59,7 @@ const tooShort = async (logs: Logs, filter: EventFilter, tails: Tails): Promise<
       if (isKnown || tails.get(log)?.sessionKeys.has(id) === true) continue
       // The label is before the tail of the event's HSM, or before a tail that changes the key.
       for (const [each, { start }] of tails)
-        if (isOfHsms(each) && (each === log || namesKeysOf(each, log) || start?.labels.has(Number(id)) === true))
+        if (isOfHsms(each) && (each === log || namesKeysOf(each, log) || start?.labels?.has(Number(id)) === true))
           short.add(each)
     }
   }
@@ -67,7 +67,7 @@ const tooShort = async (logs: Logs, filter: EventFilter, tails: Tails): Promise<
   const trial = { ...logs, sources: logs.sources.filter(isCheap) }
   const reader = await eventReader(trial, filter, output, { tails })
   if (E.isLeft(reader)) return [...tails.keys()]
-  await reader.right.read(trial)
+  if (E.isLeft(await reader.right.read(trial))) return [...tails.keys()]
   await output.caughtUp?.()
   const neededFrom = reader.right.neededFrom(count === filter.last ? firstMicros : 0)
   const isLate = (log: LogName, at: number): boolean =>
@@ -87,15 +87,11 @@ export const findTails = async (
   filter: EventFilter,
   firstRecords = FIRST_TAIL_RECORDS,
 ): Promise<ListingPlan> => {
-  if (!canUseTails(original, filter)) return { logs: original, tails: new Map() }
+  if (!canUseTails(original, filter) || isResuming(filter)) return { logs: original, tails: new Map() }
   const kept = original.sources.map(keptTail)
   const logs = { ...original, sources: kept.map(({ source }) => source) }
-  const selected = logs.sources.filter(
-    ({ log }) => isLogSelected(filter, log, new Map()) && typesIn(filter, log).size > 0,
-  )
-  const isRead = (log: LogName): boolean =>
-    log === 'controller' || selected.some((each) => each.log === log || namesKeysOf(log, each.log))
-  const tried = kept.filter(({ source }) => isRead(source.log) && isCheap(source))
+  const needed = neededSources(logs, (log) => selectsFrom(filter, log, new Map()))
+  const tried = kept.filter(({ source }) => (source.log === 'controller' || needed.includes(source)) && isCheap(source))
   const growing = tried.map(({ source }) => source).filter(({ log }) => !WHOLE_LOGS.includes(log))
   let budget = Math.max(TRIAL_BUDGET.recordsMin, TRIAL_BUDGET.share * sum(growing.map(lengthOf)))
   /** The number of records in the tail of each log that has one. */

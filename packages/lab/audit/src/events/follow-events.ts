@@ -7,23 +7,33 @@
 
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, type ControlClient, type InstanceAddress, NOT_RUNNING } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, LogOffer } from '@hsmlab/operator-api'
+import {
+  connectControl,
+  type ControlClient,
+  type InstanceAddress,
+  NOT_RUNNING,
+  withControl,
+} from '@hsmlab/adapter-node/local'
+import type { AsyncResult, LogOffer, Problem } from '@hsmlab/operator-api'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { askResetRecord } from '../open/instance-resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
-import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
+import type { BrokenLog } from '../replay/departures.ts'
+import { resetCount } from './check-cursor.ts'
+import { isRefusal } from './cursor.ts'
+import type { EventOutput, EventReader } from './event-reader.ts'
 import { lastEvents } from './last-events.ts'
 import { lossNotes, unreadText } from './list-events.ts'
-import type { EventFilter } from './selection.ts'
+import { openReader } from './resuming-reader.ts'
+import { type EventFilter, isResuming } from './selection.ts'
 
-const POLL_MILLIS = 250
+export const POLL_MILLIS = 250
 /** Reading the key uses makes a client proxy write its counts early, so they are polled only as often as it writes them anyway. */
 const POLLS_PER_USES = 8
 const SILENCE_MILLIS = 5000
 /** The polls report these logs. A paused service still holds the lock of its folder. */
-const UNREACHABLE = ['ServiceAway', 'StoreLocked']
+export const isUnreachable = ({ code }: Problem): boolean => code === 'ServiceAway' || code === 'StoreLocked'
 
 export type Poll = Readonly<{ offers: ReadonlyArray<LogOffer>; resets: number }>
 
@@ -32,6 +42,9 @@ export interface FollowedInstance {
   readonly poll: () => AsyncResult<Poll>
   readonly withLogs: <A>(use: (logs: Logs) => AsyncResult<A>) => AsyncResult<A>
 }
+
+/** `resets` needs no service but the operator. */
+export type ConnectedInstance = FollowedInstance & Readonly<{ resets: () => AsyncResult<number>; close: () => void }>
 
 const situationOf = ({ offers, resets }: Poll): string =>
   `${resets} ${offers
@@ -60,46 +73,54 @@ const changeNotes = (before: Poll | undefined, now: Poll, { isSelected }: EventR
   ]
 }
 
-/** Returns a function that polls once, and lists the new events. */
+/**
+ * Returns a function that polls once, and lists the new events. Its result has the logs that cannot be read now. With `isThorough`, it also
+ * makes the services write the records that they have buffered.
+ */
 export const eventFollower = (
   { poll, withLogs }: FollowedInstance,
   reader: EventReader,
   note: EventOutput['note'],
-): (() => Promise<void>) => {
+): ((isThorough?: boolean) => AsyncResult<ReadonlyArray<BrokenLog>>) => {
   let last: Poll | undefined
   let [polls, mustReadAll] = [0, true]
   /** The codes of the polls that have failed since the last success. */
   const causes = new Set<string>()
   const failures = new Map<string, number>()
 
-  const read = async (isUnchanged: boolean): Promise<void> => {
-    const result = await withLogs(async (logs) => E.right(await reader.read(logs, isUnchanged)))
+  let broken: ReadonlyArray<BrokenLog> = []
+
+  const read = async (isUnchanged: boolean): AsyncResult<ReadonlyArray<BrokenLog>> => {
+    const result = await withLogs((logs) => reader.read(logs, isUnchanged))
     const problems = E.isLeft(result)
       ? [result.left.message]
-      : result.right.filter(({ code }) => !UNREACHABLE.includes(code)).map(unreadText)
+      : result.right.filter((each) => !isUnreachable(each)).map(unreadText)
     if (!isUnchanged) for (const text of failures.keys()) if (!problems.includes(text)) failures.delete(text)
     for (const text of problems) failures.set(text, (failures.get(text) ?? 0) + 1)
     // A read also fails when a reset or a start overtakes it, so a failure is reported only if it repeats.
     for (const text of problems) if (failures.get(text) === 2) note(text)
     mustReadAll = E.isLeft(result) || problems.some((text) => failures.get(text) === 1)
+    if (E.isLeft(result)) return result
+    const unread = isUnchanged ? broken.filter(({ log }) => !result.right.some((each) => each.log === log)) : []
+    return E.right((broken = [...unread, ...result.right]))
   }
 
   const hasGrown = ({ log, length, is }: LogOffer): boolean =>
     is === undefined && (reader.lengthOf(log) ?? length) !== length && (!isUsesLog(log) || polls % POLLS_PER_USES === 0)
 
-  return async () => {
+  return async (isThorough = false) => {
     const polled = await poll()
     polls += 1
     if (E.isLeft(polled)) {
       const { code, message } = polled.left
       // After a stop, the last events are in the data folder.
-      if (causes.size === 0) await read(false)
+      if (causes.size === 0) void (await read(false))
       // A later cause, such as a refused token, may need the user's action.
       if (!causes.has(code))
         note(`The instance is unreachable, and its events follow when it is back. Cause: ${message}`)
       causes.add(code)
       mustReadAll = true
-      return
+      return polled
     }
     const now = polled.right
     if (causes.size > 0) note('The instance is reachable again.')
@@ -107,23 +128,35 @@ export const eventFollower = (
     if (!isSame) for (const text of changeNotes(last, now, reader)) note(text)
     last = now
     causes.clear()
-    if (mustReadAll || !isSame) await read(false)
-    else if (now.offers.some(hasGrown)) await read(true)
+    // No poll shows that a paused service has resumed.
+    const mayHaveResumed = broken.some(isUnreachable) && polls % POLLS_PER_USES === 0
+    if (mustReadAll || !isSame || isThorough || mayHaveResumed) return read(false)
+    return now.offers.some(hasGrown) ? read(true) : E.right(broken)
   }
 }
 
-const pollOn = async (control: ControlClient): AsyncResult<Poll> => {
+const resetsOn = async (control: Pick<ControlClient, 'call'>): AsyncResult<number> => {
   const record = await askResetRecord(control)
-  if (E.isLeft(record)) return record
+  return E.isLeft(record) ? record : E.right(resetCount({ resetRecord: record.right }))
+}
+
+const pollOn = async (control: ControlClient): AsyncResult<Poll> => {
+  const resets = await resetsOn(control)
+  if (E.isLeft(resets)) return resets
   const listed = await control.call('logs', { all: true })
-  return E.isLeft(listed) ? listed : E.right({ offers: listed.right.logs, resets: record.right?.resets.count ?? 0 })
+  return E.isLeft(listed) ? listed : E.right({ offers: listed.right.logs, resets: resets.right })
 }
 
 /** Keeps one connection for the polls, so that no restart goes unnoticed. */
-const followedInstance = (instance: InstanceAddress): FollowedInstance => {
+export const followedInstance = (instance: InstanceAddress): ConnectedInstance => {
   let control: ControlClient | undefined
   return {
     withLogs: (use) => withAllLogs(instance, use, SILENCE_MILLIS),
+    resets: () => withControl(instance, resetsOn),
+    close: () => {
+      control?.close()
+      control = undefined
+    },
     poll: async () => {
       const connected = control === undefined ? await connectControl(instance) : E.right(control)
       if (E.isLeft(connected)) return connected
@@ -136,27 +169,30 @@ const followedInstance = (instance: InstanceAddress): FollowedInstance => {
 }
 
 /**
- * Like `listEvents`, and then passes on each new event until the process ends, through faults, resets and restarts. For an instance that does
- * not run at first, it lists the events and fails.
+ * Like `listEvents`, and then passes on each new event until the output ends the listing, through faults, resets and restarts. For an instance that does
+ * not run at first, it lists the events and fails. With a cursor, it also fails when that cursor is refused.
  */
 export const followEvents = async (
   instance: InstanceAddress,
   filter: EventFilter,
   sink: EventOutput,
-): AsyncResult<never> => {
-  const output = lastEvents(sink, filter.last)
+): AsyncResult<void> => {
+  let isWanted = true
+  const flush: EventOutput['flush'] = async (cursor) => (isWanted &&= await sink.flush(cursor))
+  const output = lastEvents({ ...sink, flush }, isResuming(filter) ? undefined : filter.last)
   const reader = await withAllLogs(instance, async (logs) => {
-    const opened = await eventReader(logs, filter, output, { isFollowing: true })
+    const opened = await openReader(logs, filter, output, { isFollowing: true })
     if (E.isLeft(opened)) return opened
     const broken = await opened.right.read(logs)
+    if (E.isLeft(broken)) return broken
     await output.caughtUp?.()
     for (const text of lossNotes(logs, opened.right)) output.note(text)
     if (logs.isRunning) return opened
-    for (const log of broken) output.note(unreadText(log))
+    for (const log of broken.right) output.note(unreadText(log))
     return E.left({ code: NOT_RUNNING, message: 'The instance is not running, so no further events follow.' })
   })
   if (E.isLeft(reader)) return reader
-  const { poll, withLogs } = followedInstance(instance)
+  const { poll, withLogs, close } = followedInstance(instance)
   const watchedPoll = (): AsyncResult<Poll> => {
     const timer = setTimeout(
       output.note,
@@ -166,10 +202,9 @@ export const followEvents = async (
     return poll().finally(() => clearTimeout(timer))
   }
   const follow = eventFollower({ poll: watchedPoll, withLogs }, reader.right, output.note)
-  await follow()
+  let read = await follow()
   output.note('Following new events. Press Ctrl-C to stop.')
-  for (;;) {
-    await after(POLL_MILLIS)
-    await follow()
-  }
+  while (isWanted && !(E.isLeft(read) && isRefusal(read.left))) read = await after(POLL_MILLIS).then(() => follow())
+  close()
+  return E.isLeft(read) ? read : E.right(undefined)
 }

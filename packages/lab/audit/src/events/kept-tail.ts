@@ -1,22 +1,34 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type LogRecord, payloadOf } from '@hsmlab/event-store'
 import type { LogSource, Pace, VisitPayload } from '../logs/log-source.ts'
 
 /** A log whose last records stay in memory, so that trial listings and the final one fetch and verify each record only once. */
 export interface KeptTail {
-  /** Fetches only the records that are not kept. It passes on payloads without their MACs. */
+  /** Fetches only the records that are not kept. */
   readonly source: LogSource
-  /** Keeps the records from the position `from` on. If they cannot be read, nothing changes, and the next read reports the cause. */
-  readonly keepFrom: (from: number) => Promise<void>
+  /**
+   * Keeps the records from the position `from` on. If they cannot be read, nothing changes, and the next read reports the cause. Resolves to
+   * false, and keeps nothing, if they are more than `countMax`.
+   */
+  readonly keepFrom: (from: number, countMax?: number) => Promise<boolean>
 }
 
 const BATCH_RECORDS = 256
 
+type KeptRecord = Readonly<{ payload: Uint8Array; record: LogRecord | undefined }>
+
+/** Copies the bytes, because a source may reuse them. */
+const keptRecord = (payload: Uint8Array, original: LogRecord | undefined): KeptRecord => {
+  const record = original && new Uint8Array(original)
+  return { payload: record === undefined ? new Uint8Array(payload) : payloadOf(record), record }
+}
+
 export const keptTail = (original: LogSource): KeptTail => {
-  let [first, payloads] = [Infinity, [] as ReadonlyArray<Uint8Array>]
+  let [first, kept] = [Infinity, [] as ReadonlyArray<KeptRecord>]
 
   const read: LogSource['read'] = async (length, visit, from = 0, pace) => {
-    if (payloads.length === 0) return original.read(length, visit, from, pace)
-    const keptEnd = first + payloads.length
+    if (kept.length === 0) return original.read(length, visit, from, pace)
+    const keptEnd = first + kept.length
     const to = length ?? keptEnd
     let isWanted = true
     if (from < first) {
@@ -26,21 +38,25 @@ export const keptTail = (original: LogSource): KeptTail => {
       if (E.isLeft(earlier)) return earlier
     }
     for (let position = Math.max(from, first); isWanted && position < to; position += 1) {
-      const payload = payloads[position - first]
+      const { payload, record } = kept[position - first] ?? {}
       if (payload === undefined) return original.read(to, visit, position, pace)
-      isWanted = visit(position, payload)
+      isWanted = visit(position, payload, undefined, record)
       if (pace !== undefined && (position + 1) % BATCH_RECORDS === 0) isWanted &&= await pace()
     }
     return E.right(undefined)
   }
 
-  const keepFrom: KeptTail['keepFrom'] = async (from) => {
-    if (from >= first) return
-    const earlier: Uint8Array[] = []
-    const keep: VisitPayload = (position, payload) => position < from || earlier.push(new Uint8Array(payload)) > 0
-    const result = await original.read(payloads.length === 0 ? undefined : first, keep, from)
-    const isAdjacent = payloads.length === 0 ? earlier.length > 0 : from + earlier.length === first
-    if (E.isRight(result) && isAdjacent) [first, payloads] = [from, [...earlier, ...payloads]]
+  const keepFrom: KeptTail['keepFrom'] = async (from, countMax) => {
+    if (from >= first) return true
+    const earlier: KeptRecord[] = []
+    const keep: VisitPayload = (position, payload, _mac, record) =>
+      position < from || earlier.push(keptRecord(payload, record)) > 0
+    const fits = (): boolean => earlier.length <= (countMax ?? Infinity)
+    const pace = countMax === undefined ? undefined : async () => fits()
+    const result = await original.read(kept.length === 0 ? undefined : first, keep, from, pace)
+    const isAdjacent = kept.length === 0 ? earlier.length > 0 : from + earlier.length === first
+    if (E.isRight(result) && isAdjacent && fits()) [first, kept] = [from, [...earlier, ...kept]]
+    return fits()
   }
 
   const { end } = original

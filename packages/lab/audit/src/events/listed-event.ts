@@ -4,7 +4,8 @@ import type { Description, EventLine, KeyId, LineContext } from './lines/line.ts
 import type { LogEntry } from './log-decoder.ts'
 
 /** An event as it may be printed. `atMicros` is on the Region's clock. `keys` are all keys that take part in it. */
-export type ListedEvent = Omit<LogEntry, 'at' | 'event' | 'sightings' | 'labels'> &
+export type ListedEvent = Omit<LogEntry, 'at' | 'event' | 'sightings' | 'labels' | 'counted'> &
+  Readonly<{ /** The place after this event. */ cursor: string }> &
   Readonly<{ atMicros: number; type: string; description: Description; keys: ReadonlyArray<NamedKey> }> &
   Readonly<{ /** More than one cluster existed at the event, or that is unknown. */ hasSeveralClusters?: boolean }>
 
@@ -21,7 +22,7 @@ export const listedEvent = (
   names: KeyNames,
   inRegion: LineContext['inRegion'],
   remark?: string,
-): ListedEvent => {
+): Omit<ListedEvent, 'cursor'> => {
   const { log, position, at, event, reference, clusterId, zone, by } = entry
   const keys = new Map(names.apply(entry).map((key) => [key, names.named(key, clusterId)]))
   const keyText = (key: KeyId): string => {

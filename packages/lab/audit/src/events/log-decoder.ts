@@ -30,13 +30,15 @@ export type LogEntry = Readonly<{
   /** The HSM user who was logged in on the event's session. */
   by?: string | undefined
   sightings?: ReadonlyArray<Sighting>
+  /** See `Mark`. */
+  counted?: number
   /** Only in the first entry of a tail. */
   labels?: HsmStart['labels'] | undefined
 }>
 
 /** The facts before the tail of an HSM's log. A label is `undefined` if it is unknown. */
 export type HsmStart = Partial<FollowerState> &
-  Readonly<{ zone: string; labels: ReadonlyMap<number, Base64 | undefined> }>
+  Readonly<{ zone: string | undefined; labels?: ReadonlyMap<number, Base64 | undefined> }>
 
 /**
  * Receives the records of one log in order, with their positions from 0. Returns `undefined` if this version cannot decode the record. A
@@ -54,6 +56,7 @@ const hsmDecoder = (log: LogName, start?: HsmStart): LogDecoder => {
     const fact = decodeHsmFact(payload)
     if (E.isLeft(fact)) return undefined
     const { at, event } = fact.right
+    const counted = follower.sequence()
     const { by, sightings, reference: audited } = follower.follow(fact.right)
     if (event.type === 'HsmProvisioned') zone = event.availabilityZone
     const reference = isUnauditedChange(event) ? referenceTo(changesLogOf(log), changes++) : audited
@@ -67,6 +70,7 @@ const hsmDecoder = (log: LogName, start?: HsmStart): LogDecoder => {
       zone,
       by,
       sightings,
+      counted,
       labels,
     }
     labels = undefined
@@ -86,23 +90,26 @@ const usesDecoder =
     return { log, position: index + 1, at: lastMicros, event, reference, clusterId }
   }
 
-const callDecoder = (log: LogName): LogDecoder => {
-  let calls = 0
+const callDecoder = (log: LogName, first = 0): LogDecoder => {
+  let calls = first
   return (_index, payload) => () => {
-    const entries: LogEntry[] = []
+    const [entries, counted] = [[] as LogEntry[], calls]
     calls = visitBatch(payload, calls, undefined, (line, index, loggedMicros) => {
       const { record, reference, atMicros } = trailEventAt(line, index, loggedMicros)
       const event: CallEvent = { type: record.eventType, record }
-      entries.push({ log, position: index + 1, at: atMicros, event, reference })
+      entries.push({ log, position: index + 1, at: atMicros, event, reference, counted })
     })
     return entries
   }
 }
 
-export const logDecoder = (log: LogName, start?: HsmStart): LogDecoder => {
+export const logDecoder = (
+  log: LogName,
+  { start, counted }: Readonly<{ start?: HsmStart; counted?: number }> = {},
+): LogDecoder => {
   if (isOfHsms(log)) return hsmDecoder(log, start)
   if (isUsesLog(log)) return usesDecoder(log)
-  if (log === EVENTS_LOG) return callDecoder(log)
+  if (log === EVENTS_LOG) return callDecoder(log, counted)
   const facts: Pick<FactCodec<unknown>, 'decode'> = log === OPERATOR_LOG ? operatorFacts : kindOf(log).facts
   return (index, payload) => {
     const fact = facts.decode(payload)

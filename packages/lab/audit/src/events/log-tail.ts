@@ -23,6 +23,8 @@ export type LogTail = Readonly<{
   /** The time at which that record was written, on the log's own clock. */
   atMicros: number
   start?: HsmStart
+  /** The number of AWS calls before the tail. */
+  counted?: number
   /** The references of the session keys that were created in the tail. They have no label. */
   sessionKeys: ReadonlySet<string>
   /** Whether the event is listed as if the whole log was read, apart from its labels. */
@@ -30,7 +32,28 @@ export type LogTail = Readonly<{
 }>
 
 /** What an event needs from before the tail: the user of a session, the earlier record of a key, or a fact that cannot be undone. */
-type Dependency = Readonly<{ session: number | undefined; handle: number | undefined; isUnknown: boolean }>
+export type Dependency = Readonly<{ session: number | undefined; handle: number | undefined; isUnknown: boolean }>
+
+type Numbers = Readonly<{ has: (number: number) => boolean }>
+
+/** The tail has `opened` these sessions and `stored` these keys before the event. */
+export const dependencyOf = (event: HsmEvent, opened: Numbers, stored: Numbers): Dependency => {
+  const handle = event.type === 'KeyChanged' || event.type === 'KeyInserted' ? event.record.handle : undefined
+  return {
+    // Replication has the session 0.
+    session: 'session' in event && event.session !== 0 && !opened.has(event.session) ? event.session : undefined,
+    handle: handle === undefined || stored.has(handle) ? undefined : handle,
+    isUnknown:
+      ('source' in event && event.source === 'backup') || isUnauditedChange(event) || event.type === 'HsmZeroized',
+  }
+}
+
+export const opensSession = (event: HsmEvent): event is Extract<HsmEvent, { type: `${string}ChannelOpened` }> =>
+  event.type === 'ChannelOpened' || event.type === 'OwnChannelOpened'
+
+/** A key that is younger than a tail has no record before it. */
+export const isYoungerThan = (atMicros: number, handle: number, keys: ListedEvent['keys']): boolean =>
+  keys.some(({ id, createdMicros = 0 }) => Number(id) === handle && createdMicros > atMicros)
 
 /** `first` has the first record of the tail. */
 const hsmTail = async (
@@ -58,26 +81,15 @@ const hsmTail = async (
     else users.delete(event.session)
   }
 
-  const dependencyOf = (event: HsmEvent): Dependency => {
-    const handle = event.type === 'KeyChanged' || event.type === 'KeyInserted' ? event.record.handle : undefined
-    return {
-      // Replication has the session 0.
-      session: 'session' in event && event.session !== 0 && !opened.has(event.session) ? event.session : undefined,
-      handle: handle === undefined || stored.has(handle) ? undefined : handle,
-      isUnknown:
-        ('source' in event && event.source === 'backup') || isUnauditedChange(event) || event.type === 'HsmZeroized',
-    }
-  }
-
   const visit = (position: number, payload: Uint8Array): boolean => {
     const fact = decodeHsmFact(payload)
     if (E.isLeft(fact)) return (isDecoded = false)
     const { event } = fact.right
     cursor = auditOf(cursor, fact.right).cursor
     hasBooted ||= event.type === 'HsmBooted'
-    if (event.type === 'ChannelOpened' || event.type === 'OwnChannelOpened') opened.add(event.session)
+    if (opensSession(event)) opened.add(event.session)
     undoLogin(event)
-    dependencies.set(position + 1, dependencyOf(event))
+    dependencies.set(position + 1, dependencyOf(event, opened, stored))
     for (const { handle } of entriesIn(event)) stored.add(handle)
     for (const { handle, event: effect } of follower.follow(fact.right).sightings)
       if (effect?._tag === 'Made' && !stored.has(handle)) sessionKeys.add(handleText(handle))
@@ -93,10 +105,7 @@ const hsmTail = async (
     start: { clusterId, zone, labels, users, ownSessions: new Set(end.ownSessions), cursor },
     isExact: ({ position, keys }) => {
       const { session, handle, isUnknown = false } = dependencies.get(position) ?? {}
-      // A key that is younger than the tail has no earlier record.
-      const isKeyKnown =
-        handle === undefined ||
-        keys.some(({ id, createdMicros = 0 }) => Number(id) === handle && createdMicros > first.atMicros)
+      const isKeyKnown = handle === undefined || isYoungerThan(first.atMicros, handle, keys)
       // The HSM knows only the sessions since its last start, and only the last use of a session's number.
       return !isUnknown && isKeyKnown && (session === undefined || (!hasBooted && !opened.has(session)))
     },

@@ -11,6 +11,7 @@ import type { Logs } from '../logs/log-source.ts'
 import { isoTimeText } from '../replay/broken-text.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { microsOf } from '../replay/when.ts'
+import type { Cursor } from './cursor.ts'
 import { entryAt, type TypedPoint } from './find-point.ts'
 import { EVENT_LINES, logKindOf } from './lines/all-lines.ts'
 import type { ListedEvent } from './listed-event.ts'
@@ -24,11 +25,17 @@ export type EventFilter = Readonly<{
   from?: TypedPoint | undefined
   to?: TypedPoint | undefined
   hasRoutine?: boolean | undefined
-  /** Of the events that exist at the start, only this many are listed. */
+  /** The listing continues after this cursor, and fails if the logs no longer fit it. */
+  after?: Cursor | undefined
+  /** Of the events that exist at the start, only the last so many are listed, or the first so many after a cursor. */
   last?: number | undefined
 }>
 
-export type EventTest = (event: ListedEvent) => boolean
+/** Whether an earlier listing has made the filter's cursor. */
+export const isResuming = (filter: EventFilter): filter is EventFilter & Readonly<{ after: Cursor }> =>
+  filter.after?.resets !== undefined
+
+export type EventTest = (event: Pick<ListedEvent, 'keys'>) => boolean
 
 const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'InvalidArgument', message })
 
@@ -65,6 +72,16 @@ export const typesIn = (filter: EventFilter, log: LogName): ReadonlySet<string> 
 export const namesKeysOf = (log: LogName, other: LogName): boolean =>
   isOfHsms(log) ? isUsesLog(other) : log === 'kms' && !hasMachineTime(other)
 
+/** The logs that a listing reads: those that `isSelected`, and those with the names of their keys. */
+export const neededSources = ({ sources }: Logs, isSelected: (log: LogName) => boolean): Logs['sources'] => {
+  const selected = sources.map(({ log }) => log).filter(isSelected)
+  return sources.filter(({ log }) => selected.some((other) => other === log || namesKeysOf(log, other)))
+}
+
+/** Whether the filter selects any events of a log. */
+export const selectsFrom = (filter: EventFilter, log: LogName, zones: ReadonlyMap<string, string>): boolean =>
+  isLogSelected(filter, log, zones) && typesIn(filter, log).size > 0
+
 /** Refuses a type or a log that does not exist, so that a typing mistake does not give an empty list. */
 export const checkFilter = (
   { logs = [], types = [] }: EventFilter,
@@ -83,7 +100,10 @@ export const checkFilter = (
 }
 
 /** `compare` is negative for an earlier event, and 0 for the bound itself. In the bound's own log, positions decide. */
-export type Bound = Readonly<{ atMicros: number; compare: (event: ListedEvent) => number }>
+export type Bound = Readonly<{
+  atMicros: number
+  compare: (event: Pick<ListedEvent, 'log' | 'position' | 'atMicros'>) => number
+}>
 
 const boundOf = async (
   logs: Logs,
@@ -123,12 +143,12 @@ export const boundsOf = async (
 
 /**
  * Selects the events of the key that `audit key` finds under this name, with both halves of a pair and the HSM key of a KMS key. A follower
- * also selects the keys that get the name later. Fails with `KeyUnknown` or `KeyAmbiguous`.
+ * also selects the keys that get the name later. Fails with `KeyUnknown` or `KeyAmbiguous`, unless the listing is resumed.
  */
 export const keyTest = async (
   logs: Logs,
   name: string,
-  isFollowing: boolean,
+  { isFollowing, isResumed }: Readonly<{ isFollowing: boolean; isResumed: boolean }>,
   note: (text: string) => void,
 ): AsyncResult<EventTest> => {
   const found = findKey(await keyIndexIn(logs), name)
@@ -139,8 +159,8 @@ export const keyTest = async (
     for (const id of [...hsm.map(({ handle }) => handleText(handle)), ...(kms ? [kms.key.arn] : [])]) ids.add(id)
     if (namesakes.length > 0 && !isFollowing)
       note(`Other keys have had this name, and are left out: ${namesakes.join(', ')}`)
-  } else if (found.left.code !== 'KeyUnknown' || (!isFollowing && ids.size === 0)) return found
-  else if (ids.size === 0) note(`No key is called ${JSON.stringify(name)} yet.`)
+  } else if (found.left.code === 'KeyUnknown' ? !isFollowing && ids.size === 0 : !isResumed) return found
+  else if (ids.size === 0 && !isResumed) note(`No key is called ${JSON.stringify(name)} yet.`)
   const isName = (each: string): boolean => [name, `alias/${name}`].includes(each)
   return E.right(({ keys }) => {
     if (isFollowing) for (const { id, names } of keys) if (names.some(isName)) ids.add(id)

@@ -35,6 +35,8 @@ export type Sightings = Readonly<{
 export interface HsmFollower {
   readonly follow: (fact: HsmFact) => Sightings
   readonly clusterId: () => string
+  /** The number of audit records so far. */
+  readonly sequence: () => number
   /** The handles of the token keys that the HSM has. */
   readonly held: () => Iterable<number>
   /** An independent follower that continues from the same fact. */
@@ -181,5 +183,5 @@ export const hsmFollower = (hsmId: string, start: Partial<FollowerState> = {}): 
   }
 
   const copy = (): HsmFollower => hsmFollower(hsmId, { held, users, ownSessions, cursor, clusterId, restore })
-  return { follow, copy, clusterId: () => clusterId, held: () => held.keys() }
+  return { follow, copy, clusterId: () => clusterId, sequence: () => cursor.sequence, held: () => held.keys() }
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64 } from '@hsmlab/base'
 import { HsmIdCodec } from '@hsmlab/domain'
 import type { HasSha256 } from '@hsmlab/event-store'
-import type { AsyncResult, LogEnd, LogName, LogOffer } from '@hsmlab/operator-api'
+import type { AsyncResult, LogContext, LogEnd, LogName, LogOffer } from '@hsmlab/operator-api'
 import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, serviceAway } from './out-of-reach.ts'
 import { type Control, readRunningLog } from './read-running-log.ts'
@@ -22,6 +22,14 @@ const endOf = async (control: Control, log: LogName): AsyncResult<LogEnd> => {
   return E.isLeft(answer) ? answer : E.right({ ...answer.right, labels })
 }
 
+const contextOf =
+  (control: Control, log: LogName): NonNullable<LogSource['contextAt']> =>
+  async (length, handles) => {
+    const records: Array<LogContext['records'][number]> = []
+    const answer = await control.call('logContext', { log, length, handles }, ({ record }) => records.push(record))
+    return E.isLeft(answer) ? answer : E.right({ ...answer.right, records })
+  }
+
 const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource => {
   const { log, length, is } = offer
   if (is === 'away') return absentLog(log, serviceAway)
@@ -32,7 +40,7 @@ const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource 
     length,
     read,
     live: liveOf(control, log),
-    ...(HsmIdCodec.is(log) && { end: () => endOf(control, log) }),
+    ...(HsmIdCodec.is(log) && { end: () => endOf(control, log), contextAt: contextOf(control, log) }),
   }
 }
 

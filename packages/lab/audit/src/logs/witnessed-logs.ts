@@ -25,6 +25,7 @@ const missingLog = (log: string, witness: string, zone = 'ZONE'): LogSource => {
 /** An HSM whose provisioning was interrupted can have any part of its files. It has served nobody, so no record is missing. */
 const unfinishedLog = (source: LogSource): LogSource => ({
   ...source,
+  isUnfinished: true,
   read: (...args) => source.read(...args).then(() => E.right(undefined)),
 })
 

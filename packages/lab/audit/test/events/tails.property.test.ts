@@ -1,11 +1,11 @@
 import { fc } from '@fast-check/ava'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmId } from '@hsmlab/domain'
 import { auditOf, blankHsm, decodeHsmFact, evolveHsm, firstAuditCursor, followLogins } from '@hsmlab/domain/hsm'
 import { listEventsIn } from '../../src/events/list-events.ts'
 import type { EventFilter } from '../../src/events/selection.ts'
 import type { Logs, LogSource } from '../../src/logs/log-source.ts'
+import { acts, scriptOf } from '../support/histories.ts'
 import { collector, listing } from '../support/listing.ts'
 import { CLUSTER, FIRST, memoryLog, SECOND } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
@@ -25,7 +25,7 @@ const endOf = (payloads: ReadonlyArray<Uint8Array>): NonNullable<LogSource['end'
     E.right({
       length: payloads.length,
       clusterId: CLUSTER,
-      zone: 'us-east-1a',
+      zone: state.identity?.availabilityZone ?? '',
       sequence: cursor.sequence,
       users: [...logins.users],
       ownSessions: [...logins.ownSessions],
@@ -61,114 +61,16 @@ const runningLogs = (script: S.Script, stopped?: string) => {
   return { logs: { isRunning: true, sources }, counts }
 }
 
-/** `isUnique` depends on the records that were read. */
+/** `isUnique` and `cursor` depend on the records that were read. */
 const listed = async (logs: Logs, filter: EventFilter, firstTail: number) => {
   const { events, output } = collector()
   right(await listEventsIn(logs, filter, output, firstTail))
-  return events.map(({ description: { text, data }, keys, ...rest }) => ({
+  return events.map(({ description: { text, data }, keys, cursor: _cursor, ...rest }) => ({
     ...rest,
     text,
     data,
     keys: keys.map(({ id, names }) => ({ id, names })),
   }))
-}
-
-const ACTS = [
-  'open',
-  'open own',
-  'login',
-  'logout',
-  'finalize',
-  'generate',
-  'unlabelled',
-  'rename',
-  'delete',
-  'insert again',
-  'wrap',
-  'wrap',
-  'session key',
-  'session key',
-  'use',
-  'setting',
-  'refusal',
-  'boot',
-  'kms',
-] as const
-const acts = fc.array(
-  fc.record({
-    act: fc.constantFrom(...ACTS),
-    hsmId: fc.constantFrom(FIRST, SECOND),
-    session: fc.integer({ min: 1, max: 3 }),
-    pick: fc.nat(9),
-  }),
-  { minLength: 80, maxLength: 400, size: 'max' },
-)
-type Acts = typeof acts extends fc.Arbitrary<infer A> ? A : never
-
-/** A history that HSMs can write: only a session without a user logs in, and only keys that exist are used. */
-const scriptOf = (all: Acts): S.Script => {
-  const users = new Map([FIRST, SECOND].map((hsmId) => [`${hsmId} 1`, 'user1']))
-  const keys = new Map<number, ReturnType<typeof S.record>>()
-  let handles = 0
-  return all.flatMap(({ act, hsmId, session, pick }, index): S.Script => {
-    const [id, other] = [`${hsmId} ${session}`, hsmId === FIRST ? SECOND : FIRST]
-    const on = (type: string, data: object = {}, where: HsmId = hsmId) => S.hsm(type, { session, ...data }, where)
-    const [username, key] = [users.get(id), [...keys.values()].at(-1 - (pick % 3))]
-    const store = (type: string, record: ReturnType<typeof S.record>): S.Script => {
-      keys.set(record.handle, record)
-      const origin = pick % 2 === 0 ? { source: 'peer', session: 0 } : {}
-      return [on(type, { what: 'attributes', record }), on('KeyInserted', { record, ...origin }, other)]
-    }
-    switch (act) {
-      case 'open':
-      case 'open own':
-        return username === undefined ? [on(act === 'open' ? 'ChannelOpened' : 'OwnChannelOpened')] : []
-      case 'login':
-        if (username !== undefined) return []
-        users.set(id, `user${pick}`)
-        return [on('LoginSucceeded', S.user(`user${pick}`))]
-      case 'logout':
-      case 'finalize':
-        users.delete(id)
-        return username === undefined
-          ? []
-          : [on(act === 'logout' ? 'LoggedOut' : 'ApplicationFinalized', S.user(username))]
-      case 'generate':
-      case 'unlabelled':
-        return store('KeyGenerated', S.record(++handles, act === 'generate' ? `key ${index}` : ''))
-      case 'rename':
-        return key === undefined ? [] : store('KeyChanged', S.record(key.handle, `name ${index}`, {}, index + 2))
-      case 'delete':
-        return key !== undefined && keys.delete(key.handle)
-          ? [S.destroy(key.handle), S.destroy(key.handle, SECOND)]
-          : []
-      case 'insert again':
-        return key === undefined ? [] : [on('KeyInserted', { record: key })]
-      case 'wrap':
-        return key === undefined
-          ? []
-          : [on('KeyWrapped', { handle: key.handle, through: [...keys.keys()][0], aesWrap: true })]
-      case 'session key':
-        return ['SessionKeyGenerated', 'SessionKeyDestroyed'].map((type, at) =>
-          on(type, { handle: (handles += 1 - at), keyType: 31 }),
-        )
-      case 'use':
-        return key === undefined ? [] : [S.use(key.handle)]
-      case 'setting':
-        return pick < 3 ? [on('MtlsLevelSet', { ...S.user('admin', 'admin'), level: 'cluster' })] : []
-      case 'refusal':
-        return [on('LoginRefused', { ...S.user('bob'), hsmReturn: 163 })]
-      case 'boot':
-        if (pick > 2) return []
-        for (const each of [1, 2, 3]) users.delete(`${hsmId} ${each}`)
-        return [
-          on('HsmBooted', { bootCounter: index }),
-          ...[1, 2, 3].map((each) => on('ChannelOpened', { session: each })),
-        ]
-      case 'kms':
-        return [S.kms('KeyDisabled')]
-    }
-  })
 }
 
 const selections = fc.constantFrom<EventFilter>(

@@ -1,9 +1,9 @@
 /** A script lists the events of all logs in their stored form. They happen one second apart, after the creation of a cluster. */
 import { createHash } from 'node:crypto'
-import { gzipSync } from 'node:zlib'
-import { eventFold } from '@hsmlab/aws-cloudtrail'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import { eventFold, linesOfBatch } from '@hsmlab/aws-cloudtrail'
 import { isoTime, utf8Bytes } from '@hsmlab/base'
-import type { HsmId, KeyHandle } from '@hsmlab/domain'
+import type { AvailabilityZone, HsmId, KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { encodeHsmFact, type MutableAttributes } from '@hsmlab/domain/hsm'
 import type { Logs } from '../../src/logs/log-source.ts'
@@ -153,6 +153,17 @@ export const call = (eventName: string, more: object = {}): Step => ({
   },
 })
 
+/** One record with several calls. */
+export const calls = (count: number): Step => ({
+  log: 'cloudtrail-events',
+  payloadAt: (at) => {
+    const lines = Array.from({ length: count }, (_, index) =>
+      gunzipSync(linesOfBatch(call(`Call${index}`).payloadAt(at))),
+    )
+    return eventFold.facts.encode({ at, event: { lines: gzipSync(lines.join('\n')) } })
+  },
+})
+
 const SUBNETS = ['a', 'b'].map((zone, index) => ({
   availabilityZone: `us-east-1${zone}`,
   networkPrefix: `10.0.${index}.`,
@@ -200,7 +211,17 @@ const START: Script = [
       eniId: `eni-0000000000000000${index}`,
       eniIp: `10.0.${index}.10`,
     }),
-    { log: hsmId, payloadAt: (at) => encodeHsmFact({ at, event: provisioned(hsmId, index + 1) }) },
+    {
+      log: hsmId,
+      payloadAt: (at) =>
+        encodeHsmFact({
+          at,
+          event: {
+            ...provisioned(hsmId, index + 1),
+            availabilityZone: SUBNETS[index]?.availabilityZone as AvailabilityZone,
+          },
+        }),
+    },
     control('HsmCreated', { hsmId }),
   ]),
   ...onBoth('HsmInitialized', {

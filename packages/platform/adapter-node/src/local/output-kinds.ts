@@ -42,6 +42,7 @@ export const OUTPUT_KINDS = {
   'key-page': ["a report of a key's history", page(/<title>hsmlab: The history of the key /)],
   'records-csv': ['a CSV file of audit records', matching(/^\ufeff"time \(UTC\)","HSM","record","user",/)],
   'actions-csv': ['a CSV file of actions', matching(/^\ufeff"time \(UTC\)","reference","kind","key",/)],
+  cursor: ['a cursor file', matching(/^\ufeff?\s*(?:c1\.\S+\s*)?$/)],
   bundle: ['a bundle', matching(/^\{\n {2}"format": "hsmlab-key-story\//)],
   sarif: ['a SARIF report', matching(/^\{\n {2}"\$schema": "[^"]*sarif[^]*?"driver": \{\s*"name": "hsmlab"/)],
   cyclonedx: [

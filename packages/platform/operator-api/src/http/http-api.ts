@@ -8,6 +8,7 @@ import { SLOT_PARAM } from '../methods/fixture-scopes.ts'
 import { FINDINGS_PARAMS, KEY_HISTORY_PARAMS } from '../methods/history-methods.ts'
 import { FROM_PARAM } from '../methods/recording-methods.ts'
 import { TEST_NAME_PARAM } from '../methods/suite-methods.ts'
+import { EventPage, EVENTS_PARAMS } from './event-pages.ts'
 
 /** One operation of the operator's HTTP API. */
 export type ApiOperation = Readonly<{
@@ -144,6 +145,13 @@ export const API_OPERATIONS = {
     query: KEY_HISTORY_PARAMS,
     required: ['name'],
     result: CONTROL_METHODS.keyStory.result,
+  },
+  listEvents: {
+    method: 'GET',
+    path: '/v1/events',
+    summary: 'List the events after a cursor, as `hsmlab events --json` prints them, or wait for new ones',
+    query: EVENTS_PARAMS,
+    result: EventPage,
   },
   listFindings: {
     method: 'GET',
