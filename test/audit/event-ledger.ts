@@ -1,4 +1,5 @@
 /** Changes keys through faults, keeps its own list of what it did, and compares `events`, `--follow` and `replay --at` with that list. */
+import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
@@ -18,10 +19,13 @@ export type EventJson = Readonly<{
   reference?: string
   type: string
   text: string
+  by?: string
+  data: object
+  cursor: string
   keys: ReadonlyArray<Readonly<{ names: ReadonlyArray<string> }>>
 }>
 
-const parse = (text: string): ReadonlyArray<EventJson> =>
+export const parseEvents = (text: string): ReadonlyArray<EventJson> =>
   text
     .split('\n')
     .slice(0, -1)
@@ -30,7 +34,7 @@ const parse = (text: string): ReadonlyArray<EventJson> =>
 export const eventsOf = async (t: ExecutionContext, { hsmlab }: Home, ...args: ReadonlyArray<string>) => {
   const { status, stdout, stderr } = await hsmlab('events', '--json', ...args)
   t.is(status, 0, stderr)
-  return parse(stdout.toString())
+  return parseEvents(stdout.toString())
 }
 
 export const startFollower = async (t: ExecutionContext, { data }: Home, ...args: ReadonlyArray<string>) => {
@@ -44,8 +48,9 @@ export const startFollower = async (t: ExecutionContext, { data }: Home, ...args
       async () => seen[stream],
       (all) => all.includes(text),
     )
+  const closed = once(child, 'close')
   await waitFor('notes', 'Following')
-  return { child, seen, waitFor, events: () => parse(seen.output) }
+  return { child, closed, seen, waitFor, events: () => parseEvents(seen.output) }
 }
 
 /** The masked keys and password verifiers, as the logs store them. */

@@ -1,9 +1,10 @@
 import test from 'ava'
 import { eventsOf, startFollower } from '../audit/event-ledger.ts'
+import { compareInventory, killInventory } from '../audit/inventory-example.ts'
 import { agreement, makeKey } from '../support/cluster.ts'
 import { startComposition } from '../support/compose/composition.ts'
 
-test('events --follow prints each event once while Docker kills a zone and cuts off another', async (t) => {
+test('events --follow and the inventory example get each event once while Docker kills a zone and cuts off another', async (t) => {
   const instance = await startComposition(t)
   if (instance === undefined) return
   const follower = await startFollower(t, instance, '--all')
@@ -14,11 +15,13 @@ test('events --follow prints each event once while Docker kills a zone and cuts 
     await begin(zone)
     await makeKey(t, instance, `without-${zone}`)
     await follower.waitFor('output', `without-${zone}`)
+    await killInventory(t, instance, 5000)
     await end(zone)
     await agreement(instance, 3)
     const inside = await instance.compose('exec', '-T', 'operator', 'hsmlab', 'events', '--log', zone)
     t.regex(inside.text, new RegExp(`"without-${zone}" replicated from peer HSM`))
   }
+  await compareInventory(t, instance)
   const listed = (await eventsOf(t, instance, '--all')).map(({ point }) => point)
   for (const point of listed) await follower.waitFor('output', `"${point}"`)
   const followed = follower.events().map(({ point }) => point)

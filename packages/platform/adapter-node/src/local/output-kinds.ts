@@ -3,6 +3,8 @@
  * cached and checked in. A pattern must also match the files of earlier releases.
  */
 import { constants, gunzipSync } from 'node:zlib'
+import * as E from 'fp-ts/lib/Either.js'
+import { readText } from '@hsmlab/user-files'
 
 /** The first entry of a saved state, which is a tar archive with gzip. */
 export const MANIFEST_NAME = 'hsmlab-state.json'
@@ -42,7 +44,11 @@ export const OUTPUT_KINDS = {
   'key-page': ["a report of a key's history", page(/<title>hsmlab: The history of the key /)],
   'records-csv': ['a CSV file of audit records', matching(/^\ufeff"time \(UTC\)","HSM","record","user",/)],
   'actions-csv': ['a CSV file of actions', matching(/^\ufeff"time \(UTC\)","reference","kind","key",/)],
-  cursor: ['a cursor file', matching(/^\ufeff?\s*(?:c1\.\S+\s*)?$/)],
+  cursor: [
+    'a cursor file',
+    (_text, bytes) =>
+      E.exists((text: string) => /^\s*(?:c1\.\S+\s*)?$/.test(text))(readText(bytes, { mayBeEmpty: true })),
+  ],
   bundle: ['a bundle', matching(/^\{\n {2}"format": "hsmlab-key-story\//)],
   sarif: ['a SARIF report', matching(/^\{\n {2}"\$schema": "[^"]*sarif[^]*?"driver": \{\s*"name": "hsmlab"/)],
   cyclonedx: [
