@@ -119,6 +119,10 @@ const NOT_ASKED: ReadonlySet<CkrName> = new Set(['CKR_HOST_MEMORY', 'CKR_SESSION
 export const isRefusal = (failure: Rejection): boolean =>
   outcomeOf(failure) === 'refused' && !NOT_ASKED.has(failure._tag) && failure.hsmReturn !== THROTTLED
 
+/** True if a rule has denied the call, so that it would have failed in a healthy cluster too. */
+export const isDenial = (failure: Rejection): boolean =>
+  failure.component === undefined && (isRefusal(failure) || failure.reasonCode === DISCONNECTED.reasonCode)
+
 /** The line that AWS's client library logs, word for word ("Understanding AWS CloudHSM key synchronization"). */
 export const availabilityMessage = (handle: number): string =>
   `Key ${handleText(handle)} does not meet the availability requirements - ` +

@@ -48,7 +48,7 @@ export {
   type UseCounter,
   type AuditedRequest,
 } from './use-counter.ts'
-export { AVAILABILITY_HINT, isRefusal, ofHsms, SEE_STATUS } from './failure.ts'
+export { AVAILABILITY_HINT, isDenial, isRefusal, ofHsms, SEE_STATUS } from './failure.ts'
 export { areEnoughHsms, holdersNeeded } from './application/replicate.ts'
 export type { FailedCall, NeedsWatch, ProgramWatch } from './program-watch.ts'
 export { type ClusterFollower, followClusters } from './follow-clusters.ts'

@@ -60,6 +60,15 @@ const boundedCustody = (whole: Custody): Custody => {
   return omitted === 0 ? whole : { ...lists, unknown: [...lists.unknown, note] }
 }
 
+type Access = NonNullable<KeyHistory['access']>
+
+const boundedAccess = (whole: Access): Access => {
+  const holders = fitting(whole.holders, ITEMS_MAX, 3 * CUSTODY_BYTES_MAX)
+  const omitted = whole.holders.length - holders.length
+  const notes = omitted === 0 ? [] : [`Holders that did not fit: ${omitted}. To see all: hsmlab audit key NAME --all`]
+  return { holders, unknown: [...notes, ...whole.unknown.slice(0, NAMES_MAX)] }
+}
+
 /** Truncates a key history to less than a megabyte. */
 export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyStory']> => {
   const newestTotals = new Set(fitting(whole.totals.toSorted((a, b) => b.lastMicros - a.lastMicros)))
@@ -69,6 +78,7 @@ export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyS
       whole.keys.map((key) => (key.kind === 'kms' ? { ...key, grants: key.grants.slice(0, GRANTS_MAX) } : key)),
     ),
     ...(whole.custody && { custody: boundedCustody(whole.custody) }),
+    ...(whole.access && { access: boundedAccess(whole.access) }),
     lines: newestLines(whole.lines),
     totals: whole.totals.filter((total) => newestTotals.has(total)),
     dependants: fitting(whole.dependants),

@@ -90,6 +90,7 @@ export {
 } from './report/action-tables.ts'
 export { countOf } from './report/counts.ts'
 export { clockNotes, spanText, timeText } from './format.ts'
+export { accessTable, usableKeysTable } from './report/access-table.ts'
 export { custodyTable } from './report/custody-table.ts'
 export { dependantTable, keySummary, keyView, notesOf } from './report/key-history-tables.ts'
 export { userView } from './report/user-view.ts'

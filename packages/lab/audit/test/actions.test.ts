@@ -7,6 +7,7 @@ import { namedAction } from '../src/actions/hsm-activity.ts'
 import { namesOfPerson } from '../src/actions/person.ts'
 import { userHistoryIn } from '../src/actions/user-history.ts'
 import { custodyIn } from '../src/key-history/custody-in.ts'
+import { holdersIn } from '../src/key-history/holders-in.ts'
 import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import { keyOfDependant } from '../src/keys/find-dependant.ts'
 import { bundledHistory } from '../src/provable/bundled-history.ts'
@@ -107,6 +108,7 @@ test('a label stays text in the report and in its CSV file', async (t) => {
       activity,
       summary: activity,
       custodyOf: await custodyIn(story(label), activity.index, activity.keys),
+      holders: await holdersIn(story(label), activity.index, activity.accounts, activity.actions, activity),
       records: [],
       ranges: new Map(),
       verified: {

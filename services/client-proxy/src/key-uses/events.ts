@@ -7,6 +7,14 @@ export const KEY_USES_LOG = 'key-uses'
 
 const OPERATIONS = ['sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap', 'derive'] as const
 
+/** `isOutage` is stored only if the code does not imply it. Older logs never have it. */
+const Refusal = struct({ code: t.string, reason: t.string }, { isOutage: t.boolean })
+export type Refusal = Readonly<t.TypeOf<typeof Refusal>>
+
+/** Whether the call failed because HSMs were missing or busy, and not because a rule denied it. */
+export const isOutage = (refusal: Omit<Refusal, 'reason'>): boolean =>
+  refusal.isOutage ?? refusal.code === 'CKR_DEVICE_ERROR'
+
 const Count = struct(
   {
     minuteMicros: t.number,
@@ -21,7 +29,7 @@ const Count = struct(
     script: t.string,
     firstMicros: t.number,
     lastMicros: t.number,
-    refusal: t.strict({ code: t.string, reason: t.string }),
+    refusal: Refusal,
   },
 )
 
@@ -67,7 +75,7 @@ const RequestCount = struct(
     script: t.string,
     wrappingHandle: t.number,
     subject: t.string,
-    refusal: t.strict({ code: t.string, reason: t.string }),
+    refusal: Refusal,
     isExcess: t.literal(true),
   },
 )

@@ -1,5 +1,5 @@
 export { SESSION_KEYS } from '@hsmlab/client'
-export { type Count, KEY_USES_LOG, type Loss, type Miss, type RequestCount, useFacts } from './events.ts'
+export { isOutage, type Count, KEY_USES_LOG, type Loss, type Miss, type RequestCount, useFacts } from './events.ts'
 export { type KeyUses, openKeyUses } from './key-uses.ts'
 export { usesLossText } from './loss-text.ts'
 export { usesMacKey } from './mac-key.ts'

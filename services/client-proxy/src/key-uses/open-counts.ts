@@ -1,7 +1,7 @@
-import type { CountUse, KeyFunction, KeyUser, UseCounter } from '@hsmlab/client'
+import { type CountUse, isDenial, type KeyFunction, type KeyUser, type UseCounter } from '@hsmlab/client'
 import { reasonOf, type Rejection } from '@hsmlab/pkcs11'
 import type { Clock } from '@hsmlab/ports'
-import type { Count, Miss, RequestCount } from './events.ts'
+import { type Count, isOutage, type Miss, type Refusal, type RequestCount } from './events.ts'
 import { openMisses } from './open-misses.ts'
 import { openRequests } from './open-requests.ts'
 
@@ -51,6 +51,11 @@ const shortReason = (refusal: Rejection): string => {
   return `${reason.slice(0, REASON_LENGTH_MAX - 1).replace(/[\uD800-\uDBFF]$/, '')}…`
 }
 
+const storedRefusal = (failure: Rejection, reason: string): Refusal => {
+  const refusal = { code: failure._tag, reason }
+  return isOutage(refusal) === isDenial(failure) ? { ...refusal, isOutage: !isDenial(failure) } : refusal
+}
+
 /** The time from a first use until the write is due. It ends with the minute of its first use, at the latest. */
 type Period = Readonly<{ minuteMicros: number; cancel: () => void }>
 
@@ -79,14 +84,14 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
     who: KeyUser,
     ...[operation, handle, refusal]: Parameters<CountUse>
   ): OpenCount | undefined => {
-    const name = JSON.stringify([minuteMicros, who, operation, handle, refusal?._tag])
+    const name = JSON.stringify([minuteMicros, who, operation, handle, refusal?._tag, refusal && isDenial(refusal)])
     const alike = open.get(name) ?? []
     const given = refusal && shortReason(refusal)
     const withReason = (wanted: string | undefined) => alike.find((each) => each.refusal?.reason === wanted)
     const reason = withReason(given) === undefined && alike.length >= REASONS_MAX ? OTHER_REASONS : given
     const known = withReason(reason)
     if (known !== undefined || size >= OPEN_COUNTS_MAX) return known
-    const refused = refusal && reason !== undefined && { refusal: { code: refusal._tag, reason } }
+    const refused = refusal && reason !== undefined && { refusal: storedRefusal(refusal, reason) }
     const count = { minuteMicros, ...who, handle, operation, count: 0, ...refused }
     open.set(name, [...alike, count])
     size += 1
@@ -103,7 +108,7 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
     missesOf: misses.of,
     record: (who, request, refusal) => {
       period ??= beginPeriod()
-      if (!requests.add(who, request, { code: refusal._tag, reason: shortReason(refusal) })) drop(period)
+      if (!requests.add(who, request, storedRefusal(refusal, shortReason(refusal)))) drop(period)
     },
     of: (who) => {
       /** The counts of successful uses in `recentPeriod`. */

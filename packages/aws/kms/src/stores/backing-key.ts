@@ -38,7 +38,8 @@ const templateOf = (arn: string, id: Base64): KeyTemplate => ({
 /** `Lost`: no HSM has the key. */
 export type HsmRefusal = AwsError | Readonly<{ _tag: 'Lost' }>
 
-const CANNOT_REACH =
+/** AWS's message for a key store whose HSMs do not respond. */
+export const CANNOT_REACH =
   'KMS cannot communicate with your AWS CloudHSM cluster. This might be a transient network issue. If you see this error repeatedly, verify that the Network ACLs and the security group rules for the VPC of your AWS CloudHSM cluster are correct.'
 const LOCKED_OUT = 'KMS cannot communicate with your AWS CloudHSM cluster because the kmsuser is locked out.'
 

@@ -72,10 +72,14 @@ const FAILED_COMPONENTS: Readonly<Partial<Record<ConnectionErrorCode, 'hsm' | 'c
   NETWORK_ERRORS: 'hsm',
 }
 
+/** The component whose outage has disconnected the store, if any. */
+export const failedComponentOf = (store: KeyStore | undefined): 'hsm' | 'controller' | undefined =>
+  store?.connection === 'FAILED' ? FAILED_COMPONENTS[store.errorCode ?? 'INTERNAL_ERROR'] : undefined
+
 const refusedFor = (code: string, message: string, store: KeyStore | undefined): Refusal => {
   const [cause, fix] = store === undefined ? ['The key store does not exist.'] : explain(store)
   const error = explained(awsError(code, message), `${message} ${cause}`, fix)
-  const component = store?.connection === 'FAILED' ? FAILED_COMPONENTS[store.errorCode ?? 'INTERNAL_ERROR'] : undefined
+  const component = failedComponentOf(store)
   return E.left(component === undefined ? error : causedBy(component, error))
 }
 

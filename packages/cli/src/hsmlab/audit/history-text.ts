@@ -1,4 +1,5 @@
 import {
+  accessTable,
   type Action,
   type ActionTotal,
   actionTable,
@@ -17,6 +18,7 @@ import {
   type Table,
   timeNotes,
   totalTable,
+  usableKeysTable,
   type UserHistory,
   userView,
   type View,
@@ -32,6 +34,12 @@ const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut =
   if (rows.length === 0) return `${title}: ${empty}`
   const table = titledTable([columns.map((column) => column.toUpperCase()), ...rows], '  ')
   return `${title}\n${table}${leftOut > 0 ? `\n  and ${leftOut} more${which}: add --all` : ''}`
+}
+
+const limitedText = (table: Table | undefined, isWhole: boolean): string => {
+  if (table === undefined) return ''
+  const rows = isWhole ? table.rows : table.rows.slice(0, ROWS_MAX)
+  return tableText({ ...table, rows }, table.rows.length - rows.length)
 }
 
 type ActionLines = Readonly<{ lines: ReadonlyArray<Action>; totals: ReadonlyArray<ActionTotal> }>
@@ -51,6 +59,7 @@ const actionTexts = (
     unlessEmpty(totalTable('session', totals, view)),
     tableText(totalTable('use', totals, view)),
     tableText(totalTable('refusal', totals, view)),
+    unlessEmpty(totalTable('failure', totals, view)),
     unlessEmpty(totalTable('login', totals, view)),
   ]
 }
@@ -73,14 +82,14 @@ const keysText = (keys: KeyHistory['keys'], isWhole: boolean): string => {
 /** Formats a key's history for a terminal. `isWhole`: list every action in one table instead of the changes and totals. */
 export const keyHistoryText = (history: KeyHistory, isWhole: boolean): string => {
   const { keys, dependants } = history
-  const listed = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
   return joined([
     keysText(keys, isWhole),
     tableText(custodyTable(history, isWhole)),
     limitedPeriod(history),
     notesOf(history).map(visible).join('\n'),
+    limitedText(accessTable(history), isWhole),
     ...actionTexts(history, keyView(history), isWhole),
-    tableText(dependantTable(history, listed), dependants.length - listed.length),
+    limitedText(dependantTable(history, dependants), isWhole),
   ])
 }
 
@@ -93,6 +102,7 @@ export const userHistoryText = (history: UserHistory, isWhole: boolean): string 
     users.map((by) => `${isHsmUser(by) ? 'HSM user' : 'AWS principal'} ${visible(by)}`).join('\n'),
     limitedPeriod(history),
     notes.map(visible).join('\n'),
+    limitedText(history.access && usableKeysTable(history.access), isWhole),
     ...actionTexts(
       history,
       userView(lines, emptyText(history, inHsms && usesCountedSinceMicros === null), users),

@@ -42,7 +42,7 @@ const printed = async (
 ): ExitResult => {
   const textsOf = (): Iterable<string> => {
     if (options.json === true) return historyJson(history)
-    if (options.csv === true) return actionsCsv(history.lines, 'keys' in history ? history.dependants : [])
+    if (options.csv === true) return actionsCsv(history.lines, history)
     const isWhole = options.all === true
     return [
       terminalText(

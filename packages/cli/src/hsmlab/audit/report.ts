@@ -72,6 +72,9 @@ const writeAll = async (
   return unwritten(result)
 }
 
+const failureTexts = (count: number): ReadonlyArray<string> =>
+  count === 0 ? [] : [`${countText(count, 'call')} that failed in an outage`]
+
 const keyReport = async (
   instance: InstanceAddress,
   name: string,
@@ -92,14 +95,14 @@ const keyReport = async (
   const outputs = keyOutputs(page)
   const [[csv]] = outputs
   const written = await writeAll(outputs, [
-    actionsCsv(lines, dependants),
+    actionsCsv(lines, { dependants, access: history.access }),
     [keyPage(history, name, basename(csv), evidence.right)],
   ])
   if (E.isLeft(written)) return written
   const records = lines.length
-  const refusals = countOf(history.lines, 'refusal')
+  const [refusals, failures] = [countOf(history.lines, 'refusal'), countOf(history.lines, 'failure')]
   const text = [
-    `Wrote ${page} and ${csv}: ${countText(records, 'record')}, ${countText(refusals, 'refusal')}`,
+    `Wrote ${page} and ${csv}: ${countText(records, 'record')}, ${[countText(refusals, 'refusal'), ...failureTexts(failures)].join(', ')}`,
     ...clockNotes(history),
     ...resetNotes(history),
     ...lackTexts(history),
@@ -108,7 +111,7 @@ const keyReport = async (
   const exit = isWhole ? exitOfHistory(history) : EXIT.differs
   return E.right(
     commandResult(
-      { page, csv, records, refusals, sound: exit === EXIT.done, resets: history.resets, gaps: history.gaps },
+      { page, csv, records, refusals, failures, sound: exit === EXIT.done, resets: history.resets, gaps: history.gaps },
       text,
       exit,
     ),
@@ -141,12 +144,13 @@ export const auditReport = async (
   const written = await writeAll(outputs, [
     auditCsv(period.right),
     actionsCsv(uses),
-    actionsCsv(actions, [], activity.namesOf),
+    actionsCsv(actions, {}, activity.namesOf),
     [auditPage(period.right, { records: basename(csv), uses: basename(usesCsv), actions: basename(allCsv) })],
   ])
   if (E.isLeft(written)) return written
-  const refusals = countOf(actions, 'refusal')
+  const [refusals, failures] = [countOf(actions, 'refusal'), countOf(actions, 'failure')]
   const counts = (['change', 'use', 'refusal'] as const).map((kind) => countText(countOf(summary.actions, kind), kind))
+  counts.push(...failureTexts(failures))
   const ofSessionKeys = countOf(summary.actions, 'session')
   if (ofSessionKeys > 0) counts.push(`${countText(ofSessionKeys, 'action')} on session keys`)
   const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
@@ -173,6 +177,7 @@ export const auditReport = async (
     actionsCsv: allCsv,
     records,
     refusals,
+    failures,
     uses: uses.length,
     actions: actions.length,
     sound: exit === EXIT.done,

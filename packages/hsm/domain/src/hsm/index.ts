@@ -135,7 +135,7 @@ export {
 export { decideDeregisterTrustAnchor, decideRegisterTrustAnchor, decideSetMtlsLevel } from './decide-mtls.ts'
 export { MtlsLevel, MtlsPolicy, TrustAnchor } from '../mtls/mtls-policy.ts'
 export { keyQuorumRefusal, withQuorum } from './key-quorum.ts'
-export { APPROVAL_REQUIRED, keyClearance } from './quorum-approval.ts'
+export { adminClearance, APPROVAL_REQUIRED, keyClearance } from './quorum-approval.ts'
 export {
   decideChangePassword,
   decideCreateUser,

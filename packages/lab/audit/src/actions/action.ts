@@ -15,9 +15,10 @@ export type Action = Readonly<{
   moreReferences?: ReadonlyArray<Reference>
   /**
    * An `export` discloses this key, wrapped or in the clear, or its public key, or another key wrapped under it. A `read` returns only metadata.
+   * A `refusal` was denied by a rule. A `failure` was not denied: an outage or an overload prevented it.
    * A `session` is a count of changes or exports of session keys. Only the views for people have it.
    */
-  kind: 'change' | 'export' | 'use' | 'refusal' | 'read' | 'login' | 'session'
+  kind: 'change' | 'export' | 'use' | 'refusal' | 'failure' | 'read' | 'login' | 'session'
   /** The handle of an HSM key, `session keys`, or the ARN of a KMS key. Empty if the action concerns no key. */
   key: string
   /** Set for actions in HSMs. */

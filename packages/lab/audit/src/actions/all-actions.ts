@@ -16,7 +16,8 @@ export const allActions = (instance: InstanceAddress, period: Period): AsyncResu
   withAllLogs(instance, async (logs) => {
     const found = await activityIn(logs, period, ({ kind }) => kind !== 'read')
     if (E.isLeft(found)) return found
-    const { actions, namesOf, span: _span, secondLines: _lines, index, keys: _keys, ...coverage } = found.right
+    const { actions, namesOf, span: _span, secondLines: _lines, index, keys: _keys, ...rest } = found.right
+    const { accounts: _accounts, ...coverage } = rest
     return E.right({
       ...coverage,
       lines: countSessionKeys(index, actions).map((action) => namedAction({ namesOf }, action)),

@@ -27,8 +27,9 @@ export const awsActions = async (
       ),
     ),
   )
+  const byArn = new Map(kmsKeys.map((history) => [history.key.arn, history]))
   const scanned = await scanTrail(logs, options, (event) => {
-    for (const action of callActions(event, retired.get(event.record.eventID))) {
+    for (const action of callActions(event, byArn, retired.get(event.record.eventID))) {
       const { kind, key, by, through, what } = action
       const ofKey = kind === 'change' ? changes.get(key) : undefined
       if (ofKey !== undefined) ofKey.push({ action, eventId: event.record.eventID })

@@ -3,10 +3,12 @@ import { OWN_USER_AGENT } from '@hsmlab/operator-api'
 import { partitionOf } from '@hsmlab/policy'
 import type { AuditClass } from '@hsmlab/protocol'
 import { auditClassOf } from '@hsmlab/region/audit-classes'
+import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import type { TrailEventAt } from '../keys/scan-trail.ts'
 import type { Action } from './action.ts'
 import { destinationOf } from './call-detail.ts'
 import { callerOf, textIn } from './caller.ts'
+import { isOutageError } from './outage-errors.ts'
 
 const KINDS: Readonly<Record<AuditClass, Action['kind']>> = {
   change: 'change',
@@ -64,26 +66,33 @@ const resourceText = ({ resources = [], requestParameters }: TrailRecord): strin
   return arn || (names.flatMap((name) => textIn(requestParameters, name) ?? [])[0] ?? '')
 }
 
+const errorKind = ({ record, atMicros }: TrailEventAt, key?: KmsKeyHistory): Action['kind'] =>
+  isOutageError(record, atMicros, key) ? 'failure' : 'refusal'
+
 /** A call that concerns no KMS key. Tools probe for missing settings, so a failed read is a refusal only if it was denied. */
-const otherCall = ({ record, reference, atMicros }: TrailEventAt): Action => {
+const otherCall = (event: TrailEventAt): Action => {
+  const { record, reference, atMicros } = event
   const { eventName: what, eventSource: through, errorCode = '' } = record
   const intended = kindOf(record)
-  const kind = hasFailed(record) && (intended !== 'read' || DENIED.test(errorCode)) ? 'refusal' : intended
+  const kind = hasFailed(record) && (intended !== 'read' || DENIED.test(errorCode)) ? errorKind(event) : intended
   const subject = destinationOf(record).join(' ').trim() || resourceText(record)
   const detail = [errorText(record), subject].filter((part) => part !== '').join(' ')
   return { atMicros, reference, kind, key: '', ...actorOf(record), through, what, detail, count: 1 }
 }
 
 /** The actions of an AWS call: one for each KMS key that it refers to, or else one without a key. */
-export const callActions = (event: TrailEventAt, knownArn?: string): ReadonlyArray<Action> => {
+export const callActions = (
+  event: TrailEventAt,
+  keys: ReadonlyMap<string, KmsKeyHistory>,
+  knownArn?: string,
+): ReadonlyArray<Action> => {
   const { record, reference, atMicros } = event
   const arns = knownArn === undefined ? keyArnsOf(record) : [knownArn]
   if (arns.length === 0) return [otherCall(event)]
   const { by, through } = callerOf(record)
-  const [kind, what, detail] = [
-    hasFailed(record) ? ('refusal' as const) : kindOf(record),
-    record.eventName,
-    errorText(record),
-  ]
-  return arns.map((key) => ({ atMicros, reference, kind, key, by, through, what, detail, count: 1 }))
+  const [what, detail] = [record.eventName, errorText(record)]
+  return arns.map((key) => {
+    const kind = hasFailed(record) ? errorKind(event, keys.get(key)) : kindOf(record)
+    return { atMicros, reference, kind, key, by, through, what, detail, count: 1 }
+  })
 }

@@ -1,4 +1,4 @@
-import { SESSION_KEYS } from '@hsmlab/client-proxy/key-uses'
+import { isOutage, SESSION_KEYS } from '@hsmlab/client-proxy/key-uses'
 import { handleText } from '@hsmlab/domain'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { referenceTo } from '../keys/reference.ts'
@@ -33,7 +33,7 @@ export const countedActions = async (
     if (what === 'lost') return
     const key = handle === SESSION_KEYS ? ALL_SESSION_KEYS : handleText(handle)
     const [kind, detail] = refusal
-      ? (['refusal', `${refusal.code}: ${refusal.reason}`] as const)
+      ? ([isOutage(refusal) ? 'failure' : 'refusal', `${refusal.code}: ${refusal.reason}`] as const)
       : (['use', ''] as const)
     visit({
       ...timesOf(use),

@@ -1,5 +1,6 @@
 import { handleText } from '@hsmlab/domain'
 import { type WholeKey, uniqueName, wholeKeys } from '../keys/find-key.ts'
+import type { HsmAccounts } from '../keys/hsm-accounts.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
@@ -22,6 +23,7 @@ export type NamedAction = Action & Readonly<{ keyNames?: KeyNames }>
 export type HsmActivity = Readonly<{
   index: KeyIndex
   keys: ReadonlyArray<WholeKey & KeyNames>
+  accounts: HsmAccounts
   /** Not sorted, and with second lines. */
   actions: ReadonlyArray<Action>
   /** `undefined` if the action concerns no key. All session keys have the same names. */
@@ -74,6 +76,7 @@ export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmA
   return {
     index: { ...index, broken: withWitnesses(logs, [...index.broken, ...ofDevices.broken]) },
     keys,
+    accounts: users.accounts,
     actions: onKeys.concat(users.actions(withInheritedShares(index)), restored.actions(), ofDevices.actions),
     namesOf: ({ key, clusterId = '' }) =>
       key === '' ? undefined : (names.get(`${clusterId} ${key}`) ?? { id: key, name: key }),

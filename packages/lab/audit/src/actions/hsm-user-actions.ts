@@ -1,5 +1,6 @@
 import { handleText } from '@hsmlab/domain'
 import { HSM_RETURN, type HsmEvent, isKeyService } from '@hsmlab/domain/hsm'
+import { type AccountChange, type HsmAccounts, hsmAccounts } from '../keys/hsm-accounts.ts'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { changesLogOf, referenceTo } from '../keys/reference.ts'
 import { joinedAcrossHsms, type HsmActionRecord } from './across-hsms.ts'
@@ -15,13 +16,14 @@ const LOGIN_REFUSALS: Readonly<Record<number, string>> = {
 }
 
 /** Returns `undefined` for actions on keys, for the end of a session, and for the routine work of the service. */
-const describe = (event: HsmEvent): Description | undefined => {
+const describe = (event: HsmEvent, account: AccountChange | undefined): Description | undefined => {
   switch (event.type) {
     case 'LoginSucceeded':
       return { kind: 'login', by: event.username, what: 'logged in', detail: '' }
     case 'LoginRefused': {
       const detail = LOGIN_REFUSALS[event.hsmReturn] ?? `HSM error ${event.hsmReturn}`
-      return { kind: 'refusal', by: event.username, what: 'login', detail }
+      // People type passwords in place of the name.
+      return { kind: 'refusal', by: account?.isKnown === true ? event.username : '', what: 'login', detail }
     }
     case 'UserCreated':
       return { what: 'created a user', targetUser: event.username, detail: `${event.username}, ${event.role}` }
@@ -61,6 +63,21 @@ const describe = (event: HsmEvent): Description | undefined => {
   }
 }
 
+export const LOCKED = 'locked a user'
+
+/** The effects of an event on an account that its audit record does not state. */
+const describeEffects = ({ username, before, after }: AccountChange): ReadonlyArray<Description> => {
+  if (after === undefined) return []
+  const { isLocked = false, hasMfa = false } = before ?? {}
+  const lock = after.isLocked
+    ? { what: LOCKED, by: '', detail: `${username}, after too many failed logins` }
+    : { what: 'unlocked a user', detail: username }
+  return [
+    ...(isLocked === after.isLocked ? [] : [lock]),
+    ...(hasMfa === after.hasMfa ? [] : [{ what: `turned MFA ${hasMfa ? 'off' : 'on'}`, detail: `for ${username}` }]),
+  ].map((effect) => ({ ...effect, targetUser: username }))
+}
+
 const addsCryptoUser = (event: HsmEvent): boolean =>
   (event.type === 'UserCreated' && event.role === 'crypto-user') ||
   (event.type === 'UserReplicated' && event.user.role === 'crypto-user')
@@ -68,34 +85,40 @@ const addsCryptoUser = (event: HsmEvent): boolean =>
 /** Collects the logins and the changes to users, policies and certificates, while the key index reads the HSM logs. */
 export interface HsmUserActions {
   readonly watch: WatchHsms
+  readonly accounts: HsmAccounts
   /** `complete` may add to each action that gives the cluster a crypto user. */
   readonly actions: (complete?: (creation: Action) => Action) => ReadonlyArray<Action>
 }
 
-export const hsmUserActions = (): HsmUserActions => {
+/** Only the actions for which `isWanted` holds are kept in memory. */
+export const hsmUserActions = (isWanted: (action: Action) => boolean = () => true): HsmUserActions => {
+  const accounts = hsmAccounts()
   const clusters = new Map<string, string>()
   const followers = new Map<string, ChangeFollower>()
   const records: HsmActionRecord[] = []
   const creations = new Set<string>()
   return {
-    watch: (hsmId, { event }, { atMicros, reference: audited, by: loggedIn = '', credentials: own }) => {
+    accounts,
+    watch: (hsmId, fact, { atMicros, reference: audited, by: loggedIn = '', credentials: own }) => {
+      const { event } = fact
+      const account = accounts.follow(hsmId, fact, atMicros)
       if (event.type === 'HsmProvisioned') clusters.set(hsmId, event.clusterId)
       if (!followers.has(hsmId)) followers.set(hsmId, unauditedChanges())
       const change = followers.get(hsmId)?.(event)
       const description: Description | undefined = change
         ? { what: change.what, detail: change.detail }
-        : describe(event)
+        : describe(event, account)
       const reference = change ? referenceTo(changesLogOf(hsmId), change.index) : audited
       if (description === undefined || reference === undefined) return
-      const { kind = 'change', by: named, key = '', what, detail, ...people } = description
-      const by = own === undefined ? (named ?? loggedIn) : ''
-      const credentials = own === undefined ? '' : (named ?? own)
       const clusterId = clusters.get(hsmId) ?? ''
       // Two equal commands can reach different HSMs, as before and after a recovery.
       const changedAt = 'changedAt' in event ? event.changedAt : 0
-      if (addsCryptoUser(event)) creations.add(reference)
-      records.push({
-        action: {
+      if (addsCryptoUser(event)) creations.add(`${reference} ${description.what}`)
+      for (const each of [description, ...(account === undefined ? [] : describeEffects(account))]) {
+        const { kind = 'change', by: named, key = '', what, detail, ...people } = each
+        const by = own === undefined ? (named ?? loggedIn) : ''
+        const credentials = own === undefined ? '' : (named ?? own)
+        const action = {
           atMicros,
           reference,
           kind,
@@ -108,12 +131,15 @@ export const hsmUserActions = (): HsmUserActions => {
           detail,
           ...people,
           count: 1,
-        },
-        identity: JSON.stringify([clusterId, change?.stamp ?? [by, credentials, key, what, detail, changedAt]]),
-        isStamped: change?.stamp !== undefined,
-      })
+        }
+        if (!isWanted(action)) continue
+        const identity = JSON.stringify([clusterId, change?.stamp ?? [by, credentials, key, what, detail, changedAt]])
+        records.push({ action, identity, isStamped: change?.stamp !== undefined })
+      }
     },
     actions: (complete = (action) => action) =>
-      joinedAcrossHsms(records).map((action) => (creations.has(action.reference) ? complete(action) : action)),
+      joinedAcrossHsms(records).map((action) =>
+        creations.has(`${action.reference} ${action.what}`) ? complete(action) : action,
+      ),
   }
 }

@@ -1,4 +1,4 @@
-import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
+import { isOutage, type RequestCount } from '@hsmlab/client-proxy/key-uses'
 import { handleText } from '@hsmlab/domain'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
@@ -32,7 +32,7 @@ export const requestActions = (index: KeyIndex, request: RequestCount, reference
   if (refusal === undefined)
     return operation === 'read in the clear' ? [{ ...common, kind: 'export', what: operation, detail: '' }] : []
   const refused = (about: string | undefined): Pick<Action, 'kind' | 'detail'> => ({
-    kind: 'refusal',
+    kind: isOutage(refusal) ? 'failure' : 'refusal',
     detail: `${refusal.code}: ${refusal.reason}${about === undefined || about === '' ? '' : ` (${about})`}`,
   })
   if (wrappingHandle === undefined || index.hsmKey(clusterId, wrappingHandle) === undefined)

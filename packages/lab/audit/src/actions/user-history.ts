@@ -2,6 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { closest } from '@hsmlab/base'
 import type { AsyncResult, Problem } from '@hsmlab/operator-api'
+import type { Access, Holder } from '../key-history/holder.ts'
+import { holdersIn } from '../key-history/holders-in.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withResetNote } from '../open/resets.ts'
@@ -13,8 +15,11 @@ import { OBJECT_CALLS } from './blind-spots.ts'
 import type { HistoryScope } from './clone-routine.ts'
 import { countSessionKeys } from './count-session-keys.ts'
 import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
+import { LOCKED } from './hsm-user-actions.ts'
 import { isHsmUser, namesOfPerson, personText } from './person.ts'
 import { totalsOf } from './totals.ts'
+
+export type NamedHolder = Holder & Readonly<{ keyNames?: KeyNames | undefined }>
 
 /** What one person did, and what happened to that person's HSM account and shares. */
 export type UserHistory = Span &
@@ -22,6 +27,8 @@ export type UserHistory = Span &
   Readonly<{
     /** The HSM users and AWS principals that have the requested name. */
     users: ReadonlyArray<string>
+    /** The keys that the HSM user could use in the period. Missing if no HSM has had a user of this name. */
+    access?: Access<NamedHolder>
     /** Oldest first. */
     lines: ReadonlyArray<NamedAction>
     totals: ReadonlyArray<ActionTotal & Readonly<{ keyNames?: KeyNames }>>
@@ -55,11 +62,14 @@ export const userHistoryIn = async (logs: Logs, name: string, period: HistorySco
   const found = await activityIn(logs, period, ({ by, credentials, what, targetUser = '', targetUsers = [] }) => {
     // A person whose credentials only hsmlab has used is known, and has done nothing.
     if (credentials !== undefined) isMatch(credentials)
-    const isTarget = ((by !== '' || what.startsWith('restored')) && isMatch(targetUser)) || targetUsers.some(isMatch)
+    const isTarget =
+      ((by !== '' || what === LOCKED || what.startsWith('restored')) && isMatch(targetUser)) ||
+      targetUsers.some(isMatch)
     return isMatch(by) || isTarget
   })
   if (E.isLeft(found)) return found
-  const { actions, span, namesOf, secondLines: _lines, index, keys: _keys, ...coverage } = found.right
+  const { actions, span, namesOf, secondLines: _lines, index, keys: _keys, accounts, ...coverage } = found.right
+  const hasAccount = accounts.hsms.values().some((hsm) => hsm.accounts.has(wanted)) && isMatch(wanted)
   const everybody = [...matches.keys()].filter((by) => by !== '')
   const users = everybody.filter((by) => matches.get(by) === true).sort()
   if (users.length === 0) return E.left(withResetNote(unknownUser(name, everybody, coverage), coverage))
@@ -68,7 +78,11 @@ export const userHistoryIn = async (logs: Logs, name: string, period: HistorySco
   )
   const listed = period.isWhole === true ? actions : countSessionKeys(index, actions)
   const lines = listed.map((action) => namedAction({ namesOf }, action))
-  return E.right({ users, ...span, totals: totalsOf(lines), ...coverage, blindSpots, lines })
+  const history = { users, ...span, totals: totalsOf(lines), ...coverage, blindSpots, lines }
+  if (!hasAccount) return E.right(history)
+  const { holders, unknown } = (await holdersIn(logs, index, accounts, [], { ...period, span })).ofUser(wanted)
+  const named = holders.map((holder) => ({ ...holder, keyNames: namesOf(holder) }))
+  return E.right({ ...history, access: { holders: named, unknown } })
 }
 
 /**

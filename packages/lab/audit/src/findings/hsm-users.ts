@@ -8,6 +8,7 @@ import {
   type UserRecord,
 } from '@hsmlab/domain/hsm'
 import { disjointSets } from '../disjoint-sets.ts'
+import { isAboutKeys } from '../keys/hsm-accounts.ts'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { HsmFacts, RecordRef, UserFacts } from './facts.ts'
 
@@ -27,8 +28,6 @@ export interface HsmUsers {
   /** Identifies a user in all clusters that got the account from a backup or by replication. */
   readonly accountOf: (clusterId: string, username: string) => string
 }
-
-const isAboutKeys = (event: HsmEvent): boolean => 'record' in event || 'tombstone' in event || 'publicRecord' in event
 
 /** The user whose account the event changed. A failed login counts only if it locks the user. */
 const changedUser = (event: HsmEvent, wasLocked: boolean, { users }: HsmState): string | undefined => {

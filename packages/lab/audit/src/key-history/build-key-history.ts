@@ -5,6 +5,7 @@ import { byTime } from '../actions/action.ts'
 import { isCloneRoutine } from '../actions/clone-routine.ts'
 import { countSessionKeys } from '../actions/count-session-keys.ts'
 import { hsmKeyActions, keyText } from '../actions/hsm-key-actions.ts'
+import { keyUsers } from '../actions/key-users.ts'
 import type { ActionList } from '../actions/list-actions.ts'
 import { totalsOf } from '../actions/totals.ts'
 import { type FoundKey, findKey } from '../keys/find-key.ts'
@@ -17,6 +18,7 @@ import type { Span } from '../replay/when.ts'
 import { custodyIn } from './custody-in.ts'
 import { describedKeys } from './described.ts'
 import type { KeyHistory, HistoryDependant } from './history.ts'
+import { type Holders, holdersIn } from './holders-in.ts'
 
 const wrappedKeys = (
   index: KeyIndex,
@@ -42,9 +44,11 @@ export const buildKeyHistory = async (
   span: Span,
   { actions, ...coverage }: ActionList,
   dependants: ReadonlyArray<HistoryDependant>,
+  holders: Holders,
 ): Promise<KeyHistory> => ({
   keys: describedKeys(index, key, actions),
   custody: (await custodyIn(logs, index, [key]))(key),
+  ...((key.hsm.length > 0 || key.kms?.key.backing !== undefined) && { access: holders.ofKey(key) }),
   ...span,
   lines: actions,
   totals: totalsOf(actions),
@@ -76,13 +80,15 @@ export const withSessionKeyCounts = (index: KeyIndex, key: FoundKey, history: Ke
 
 /** The history of a key from the HSM logs alone, without its uses. This also runs in a browser. */
 export const hsmKeyHistoryIn = async (logs: Logs, name: string): AsyncResult<KeyHistory> => {
-  const index = await keyIndexIn(logs)
+  const users = keyUsers()
+  const index = await keyIndexIn(logs, undefined, users.watch)
   const coverage = { usesCountedSinceMicros: null, gaps: [], broken: index.broken, ...clockOf(index.moves) }
   const key = findKey(index, name)
   if (E.isLeft(key)) return key
-  const actions = hsmKeyActions(index, key.right.hsm)
+  const holders = await holdersIn(logs, index, users.accounts, users.actions(), { span: {} })
+  const actions = [...hsmKeyActions(index, key.right.hsm), ...holders.accountLines(key.right)]
     .filter((action) => !isCloneRoutine(index, action))
     .toSorted(byTime)
-  const history = await buildKeyHistory(logs, index, key.right, {}, { actions, ...coverage }, [])
+  const history = await buildKeyHistory(logs, index, key.right, {}, { actions, ...coverage }, [], holders)
   return E.right(withSessionKeyCounts(index, key.right, history))
 }

@@ -15,7 +15,7 @@ import type { BackupCheck, Problem } from '@hsmlab/operator-api'
 import { readDocument, ResourcePolicyCodec } from '@hsmlab/policy'
 import { callerOf } from '../actions/caller.ts'
 import { accessTo, type Backups, backupsIn, endOf } from '../keys/backups.ts'
-import { isPublic, type WholeKey } from '../keys/find-key.ts'
+import { isPublic, secretKeysOf, type WholeKey } from '../keys/find-key.ts'
 import { identityOfRecord, labelOf } from '../keys/hsm-key.ts'
 import type { KeysByHandle } from '../keys/hsm-key-sightings.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
@@ -148,14 +148,11 @@ const kmsHolder = ({ kms }: KeyIndex, { key: { arn, account, policy } }: KmsKeyH
   return { arn, account, principals: [...new Set(allowed)], grantees: [...new Set(grantees)] }
 }
 
-/** The secret of a pair is its private key. */
-const materialOf = (index: KeyIndex, { hsm }: WholeKey): Material => {
-  const secrets = hsm.every(isPublic) ? hsm : hsm.filter((key) => !isPublic(key))
-  return [...new Set(secrets.map(index.materialOf))].flat()
-}
+export const materialOf = (index: KeyIndex, key: WholeKey): Material =>
+  [...new Set(secretKeysOf(key).map(index.materialOf))].flat()
 
 /** Logs that ended before the value existed do not matter. */
-const unreadOf = (logs: Logs, { broken, moves }: KeyIndex, material: Material): ReadonlyArray<string> => {
+export const unreadOf = (logs: Logs, { broken, moves }: KeyIndex, material: Material): ReadonlyArray<string> => {
   const firstMicros = firstMicrosOf(material)
   const { hostLosses = E.right([]), unreadWitnesses = [] } = logs
   const unread = broken

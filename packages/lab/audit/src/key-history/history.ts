@@ -2,6 +2,7 @@ import type { Dependant } from '@hsmlab/aws-kit'
 import type { Reference } from '../keys/reference.ts'
 import type { Action, ActionTotal, Coverage } from '../actions/action.ts'
 import type { Custody } from './custody.ts'
+import type { Access } from './holder.ts'
 
 /** All times are microseconds since 1970, on the Region's clock. */
 
@@ -57,7 +58,9 @@ export type KeyHistory = Coverage &
     keys: ReadonlyArray<HistoryKmsKey | HistoryHsmKey>
     /** Who could have the key now, whatever the period. Missing in the bundles of earlier releases. */
     custody?: Custody
-    /** The period of `lines` and `totals`, with an exclusive end. Keys and dependants show the current state. */
+    /** Who could use the key in the period. Missing for a KMS key outside a key store, and in the bundles of earlier releases. */
+    access?: Access
+    /** The period of `access`, `lines` and `totals`, with an exclusive end. Keys and dependants show the current state. */
     fromMicros?: number
     toMicros?: number
     /** Oldest first. */

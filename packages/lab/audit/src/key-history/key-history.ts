@@ -3,7 +3,7 @@ import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/operator-api'
 import type { HistoryScope } from '../actions/clone-routine.ts'
 import { hsmKeyActions } from '../actions/hsm-key-actions.ts'
-import { keyApprovals } from '../actions/key-approvals.ts'
+import { keyUsers } from '../actions/key-users.ts'
 import { listActions } from '../actions/list-actions.ts'
 import { dependantsOf } from '../keys/dependants.ts'
 import { keyOfDependant } from '../keys/find-dependant.ts'
@@ -16,6 +16,7 @@ import { withAllLogs } from '../open/with-logs.ts'
 import { spanOf } from '../replay/when.ts'
 import { buildKeyHistory, withSessionKeyCounts } from './build-key-history.ts'
 import type { KeyHistory } from './history.ts'
+import { holdersIn } from './holders-in.ts'
 
 type KeyHistoryScope = HistoryScope & Readonly<{ withUncounted?: boolean }>
 
@@ -45,22 +46,24 @@ const withSessionOriginals = ({ hsmKey }: KeyIndex, parts: FoundKey['hsm']): Fou
 
 /** Like `keyHistory`, on logs that are already open. */
 export const keyHistoryIn = async (logs: Logs, name: string, period: KeyHistoryScope): AsyncResult<KeyHistory> => {
-  const approvals = keyApprovals()
-  const index = await keyIndexIn(logs, undefined, approvals.watch)
+  const users = keyUsers()
+  const index = await keyIndexIn(logs, undefined, users.watch)
   const span = spanOf(period, index.moves)
   if (E.isLeft(span)) return span
   const asked = await askedKey(logs, index, name)
   if (E.isLeft(asked)) return E.left(withResetNote(asked.left, resetsOf(logs, index.moves)))
   const { askedDependant, ...key } = asked.right
   const hsm = withSessionOriginals(index, key.hsm)
-  const ofHsms = [...hsmKeyActions(index, hsm), ...approvals.actions()]
+  const ofUsers = users.actions()
+  const holders = await holdersIn(logs, index, users.accounts, ofUsers, { span: span.right, isWhole: period.isWhole })
+  const ofHsms = [...hsmKeyActions(index, hsm), ...ofUsers, ...holders.accountLines(key)]
   const found = await listActions(logs, index, {
     span: span.right,
     ofHsms,
     isWhole: period.isWhole,
     key: { ...key, hsm },
   })
-  const list = { ...found, blindSpots: [...(found.blindSpots ?? []), ...approvals.blindSpots(key.hsm)] }
+  const list = { ...found, blindSpots: [...(found.blindSpots ?? []), ...users.blindSpots(key.hsm)] }
   const arn = key.kms?.key.arn
   const { dependants, broken } =
     arn === undefined ? { dependants: [], broken: [] } : await dependantsOf(logs, index.kms, (keyArn) => keyArn === arn)
@@ -72,6 +75,7 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: KeyHistoryS
     span.right,
     { ...list, broken: [...list.broken, ...broken] },
     listed,
+    holders,
   )
   return E.right({
     ...(period.isWhole === true ? history : withSessionKeyCounts(index, key, history)),

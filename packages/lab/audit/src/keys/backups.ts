@@ -6,6 +6,7 @@ import {
   backupArn,
   type Cluster,
   type ClusterBackup,
+  type ControlFact,
   type ControlPlane,
   emptyControlPlane,
   expiryOf,
@@ -30,12 +31,23 @@ import type { KeyIndex } from './key-index.ts'
 /** Another account that may create a cluster from a backup, by its resource policy or by shares of AWS RAM. */
 export type BackupAccess = Readonly<{ account: string; isByPolicy: boolean; shareArns: ReadonlyArray<string> }>
 
+/** A period in which a backup of `clusterId` could be restored. A copy has the `contentId` of the backup that an HSM took. */
+export type BackupLife = Readonly<{
+  backupId: string
+  contentId: string
+  clusterId: string
+  fromMicros: number
+  untilMicros?: number
+}>
+
 /** The clusters, including deleted ones, and the keys in their backups. */
 export type Backups = Readonly<{
   plane: ControlPlane
   clusters: ReadonlyArray<Cluster>
   /** `undefined` if no readable HSM log has the creation or a restore of the backup. */
   contentOf: (backup: Pick<ClusterBackup, 'digest'>) => KeysByHandle | undefined
+  /** Includes the deleted backups. Oldest first. */
+  lives: ReadonlyArray<BackupLife>
   /** The id of the first cluster in a chain of `backup restore --replace`, once that cluster is out of use. */
   firstIdOf: (clusterId: string) => string
 }>
@@ -92,15 +104,38 @@ export const endOf = (
   return { keptAs: isNewest && next.length === 0 ? 'last-backup' : 'before-migration' }
 }
 
+/** Adds or ends a life, by the id of its backup. A new cluster keeps its source until it has a backup of its own, under the cluster's id. */
+const followLives = (lives: Map<string, BackupLife>, { at, event }: ControlFact, plane: ControlPlane): void => {
+  if (!('clusterId' in event)) return
+  const { clusterId } = event
+  const inherit = (id: string, backupId: string, sourceId: string): void => {
+    const source = lives.get(sourceId)
+    if (source) lives.set(id, { backupId, contentId: source.contentId, clusterId: source.clusterId, fromMicros: at })
+  }
+  const end = (id: string): void => {
+    const life = lives.get(id)
+    if (life) lives.set(id, { untilMicros: at, ...life })
+  }
+  if (event.type === 'BackupTaken')
+    lives.set(event.backupId, { backupId: event.backupId, contentId: event.backupId, clusterId, fromMicros: at })
+  if (event.type === 'BackupCopyStarted') inherit(event.backupId, event.backupId, event.sourceBackup)
+  if (event.type === 'BackupDeleted') end(event.backupId)
+  const { source, phase = 'DELETED' } = plane.clusters[clusterId] ?? {}
+  if (event.type === 'ClusterCreationStarted' && source) inherit(clusterId, source.backupId, source.backupId)
+  if (event.type === 'BackupTaken' || phase === 'DELETED') end(clusterId)
+}
+
 /** Reads the controller's log up to `end`. Fails if it is unreadable. */
 export const backupsIn = async ({ sources }: Logs, { backedUp }: KeyIndex, end?: Moment): AsyncResult<Backups> => {
   // A copy has the digest of its source, which the controller's state forgets after its deletion.
   const contents = new Map<string, KeysByHandle | undefined>()
   // The tags that name the replaced cluster are removed at the end of a restore.
   const successors = new Map<string, string>()
+  const lives = new Map<string, BackupLife>()
   const evolve: typeof controllerFold.evolve = (plane, fact) => {
     if (fact.event.type === 'BackupTaken') contents.set(fact.event.digest, backedUp.get(fact.event.backupId))
     const next = controllerFold.evolve(plane, fact)
+    followLives(lives, fact, next)
     const { clusterId = '', tags = [] } = ('clusterId' in fact.event && next.clusters[fact.event.clusterId]) || {}
     const replaced = tags.find(({ key }) => key === PROGRESS_TAGS.replaces)?.value
     if (replaced !== undefined && tags.some(({ key }) => key === PROGRESS_TAGS.final))
@@ -119,5 +154,11 @@ export const backupsIn = async ({ sources }: Logs, { backedUp }: KeyIndex, end?:
     if (plane.clusters[replaced as Cluster['clusterId']]?.phase !== 'ACTIVE')
       firstIds.set(successor, firstIds.get(replaced) ?? replaced)
   const firstIdOf = (clusterId: string): string => firstIds.get(clusterId) ?? clusterId
-  return E.right({ plane, clusters, contentOf: ({ digest }) => contents.get(digest), firstIdOf })
+  return E.right({
+    plane,
+    clusters,
+    contentOf: ({ digest }) => contents.get(digest),
+    lives: [...lives.values()],
+    firstIdOf,
+  })
 }

@@ -22,6 +22,10 @@ const LISTED_MAX = 10
 
 export const isPublic = ({ record }: Pick<HsmKey, 'record'>): boolean => record?.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY'
 
+/** The secret of a pair is its private key. */
+export const secretKeysOf = ({ hsm }: WholeKey): ReadonlyArray<HsmKey> =>
+  hsm.every(isPublic) ? hsm : hsm.filter((key) => !isPublic(key))
+
 /** Groups the keys of the index. A private key comes before its public key. */
 export const wholeKeys = ({ hsmKeys, kmsKeys, kmsKeyOf }: KeyIndex): ReadonlyArray<WholeKey> => {
   const keys = new Map<string, { kms: KmsKeyHistory | undefined; hsm: HsmKey[] }>()

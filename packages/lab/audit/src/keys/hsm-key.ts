@@ -1,5 +1,5 @@
 import { type Base64, fromBase64, type Tagged, utf8Text } from '@hsmlab/base'
-import type { KeyOrigin, KeyRecord, MutableAttributes } from '@hsmlab/domain/hsm'
+import type { KeyEntry, KeyOrigin, KeyRecord, MutableAttributes } from '@hsmlab/domain/hsm'
 import type { Reference } from './reference.ts'
 
 export type CreationMethod = 'generate' | KeyOrigin['by']
@@ -64,6 +64,8 @@ export type HsmKey = Readonly<{
   record: KeyRecord | undefined
   /** Oldest first. */
   versions: ReadonlyArray<KeyVersion>
+  /** The changes of each HSM's own copy, in that HSM's order. An HSM without an entry has left or was zeroized. */
+  replicas: ReadonlyArray<Readonly<{ atMicros: number; hsmId: string; entry?: KeyEntry | undefined }>>
   /** The users who have no share in `record`, but have one on an HSM of the cluster. */
   staleShares: ReadonlyArray<string>
   /** The HSMs of the cluster that hold the key. */

@@ -3,7 +3,7 @@ import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { decodeHsmFact, type HsmFact, type KeyEntry } from '@hsmlab/domain/hsm'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { scanLog } from '../logs/scan-log.ts'
-import { type BrokenLog, departuresIn, isCurrent } from '../replay/departures.ts'
+import { type BrokenLog, type Departure, departuresIn, isCurrent } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { type RemovedClones, removedClonesIn } from '../replay/restore-clones.ts'
@@ -83,6 +83,7 @@ const finished = (drafts: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): Readonl
       identity,
       record,
       versions,
+      replicas: key.changes,
       staleShares: key.staleShares,
       otherHalf: original?.otherHalf,
       made: original?.steps.find(isMade),
@@ -100,6 +101,7 @@ export type HsmKeys = Readonly<{
   keys: ReadonlyArray<HsmKey>
   clusterOf: ReadonlyMap<string, string>
   removedClones: RemovedClones
+  departures: ReadonlyMap<string, Departure>
   /** The keys in each backup, by its id. */
   backedUp: ReadonlyMap<string, KeysByHandle>
   broken: ReadonlyArray<BrokenLog>
@@ -206,5 +208,5 @@ export const hsmKeysIn = async (
   const removedClones = departures.size === 0 ? new Map() : await removedClonesIn(logs, end?.regionMicros)
   // The first copy of a key gives it its name.
   keys.sort((a, b) => Number(removedClones.has(a.clusterId)) - Number(removedClones.has(b.clusterId)))
-  return { keys: finished(keys, hasAllHsms), clusterOf, removedClones, backedUp, broken }
+  return { keys: finished(keys, hasAllHsms), clusterOf, removedClones, departures, backedUp, broken }
 }

@@ -18,6 +18,7 @@ export type KeyIndex = Readonly<{
   materialOf: (key: HsmKey) => Material
   backedUp: HsmKeys['backedUp']
   removedClones: HsmKeys['removedClones']
+  departures: HsmKeys['departures']
   /** The KMS key that uses this HSM key as its key material. */
   kmsKeyOf: (key: HsmKey) => KmsKeyHistory | undefined
   /** The id of each HSM's cluster. */
@@ -57,6 +58,7 @@ export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): P
     materialOf: materialsOf(hsms.keys, hsmKey),
     backedUp: hsms.backedUp,
     removedClones: hsms.removedClones,
+    departures: hsms.departures,
     kmsKeyOf,
     clusterOf: hsms.clusterOf,
     moves,

@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { TrailRecord } from '@hsmlab/aws-cloudtrail'
-import { KMS, type KmsEvent, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
+import { failedComponentOf, keyStateOf, KMS, type KmsEvent, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import type { Logs } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import type { Moment } from '../replay/moment.ts'
 import { type Reference, referenceTo } from './reference.ts'
+import { append, type Track } from './track.ts'
 
 export type Call = Pick<TrailRecord, 'eventID' | 'userIdentity'>
 
@@ -29,6 +30,8 @@ export type KmsKeyHistory = Readonly<{
   deletedAtMicros: number | undefined
   /** Oldest first. Uses are not included, because CloudTrail records them. */
   steps: ReadonlyArray<KmsKeyStep>
+  /** Whether the key was unavailable because an outage had disconnected its key store. Missing if it never was. */
+  isInOutage?: Track<boolean> | undefined
 }>
 
 export type KmsKeys = Readonly<{
@@ -58,11 +61,24 @@ const lostAlias = ({ aliases }: KmsState, event: KmsEvent): readonly [string, Al
   return [before.keyArn, { type: 'AliasLost', name: before.name, toArn }]
 }
 
+/** An event about a store concerns all keys in it. */
+const followOutages = (outages: Map<string, Track<boolean>>, state: KmsState, event: KmsEvent, atMicros: number) => {
+  const ofStore = 'storeId' in event && !('arn' in event)
+  for (const key of ofStore ? state.keys.values() : [state.keys.get('arn' in event ? event.arn : '')]) {
+    if (key?.backing === undefined) continue
+    const hasFailed = failedComponentOf(state.stores.get(key.backing.storeId)) !== undefined
+    const isInOutage = hasFailed && keyStateOf(state, key) === 'Unavailable'
+    if (isInOutage !== (outages.get(key.arn)?.at(-1)?.value ?? false))
+      append(outages.getOrInsert(key.arn, []), atMicros, isInOutage)
+  }
+}
+
 /** Every key that KMS has ever held, up to `end`. A damaged log is read up to the damage and listed in `broken`. */
 export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKeys> => {
   let state = KMS.empty()
   const steps = new Map<string, KmsKeyStep[]>()
   const deleted = new Map<string, Readonly<{ key: KmsKey; atMicros: number }>>()
+  const outages = new Map<string, Track<boolean>>()
   let unreadable: number | undefined
   const source = sources.find(({ log }) => log === KMS.name)
   const ended =
@@ -81,6 +97,7 @@ export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKey
       const gone = event.type === 'KeyDeleted' ? state.keys.get(event.arn) : undefined
       if (gone !== undefined) deleted.set(gone.arn, { key: gone, atMicros })
       state = KMS.evolve(state, fact.right)
+      followOutages(outages, state, event, atMicros)
       return true
     }))
   const aliases = new Map<string, string[]>()
@@ -90,6 +107,7 @@ export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKey
     deletedAtMicros,
     aliases: aliases.get(key.arn)?.sort() ?? [],
     steps: steps.get(key.arn) ?? [],
+    isInOutage: outages.get(key.arn),
   })
   const keys = [
     ...[...state.keys.values()].map((key) => historyOf(key)),

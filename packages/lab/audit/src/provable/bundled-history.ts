@@ -52,6 +52,19 @@ const Custody = t.type({
   unknown: Texts,
 })
 
+const Access = t.type({
+  holders: listOf(
+    { ...texts('user', 'clusterId', 'key'), why: t.keyof({ owner: null, share: null, admin: null }), fromMicros: Time },
+    {
+      untilMicros: Time,
+      approvals: t.number,
+      onlyOn: Texts,
+      backups: t.type({ count: t.number, ...texts('firstId', 'lastId') }),
+    },
+  ),
+  unknown: Texts,
+})
+
 /** The members that the text of a history needs. Anybody can sign a bundle with a key of their own, so they are checked. */
 const Printable = t.intersection([
   t.type({
@@ -71,6 +84,7 @@ const Printable = t.intersection([
     resets: Resets,
     blindSpots: Texts,
     custody: Custody,
+    access: Access,
   }),
 ])
 

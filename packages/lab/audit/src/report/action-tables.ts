@@ -5,7 +5,7 @@ import { gapNotes } from '../gap-notes.ts'
 import { changesLogOf } from '../keys/reference.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import { resetNotes } from '../open/resets.ts'
-import { isOfKind } from './counts.ts'
+import { isOfKind, outcomePrefix } from './counts.ts'
 
 /** Actions as tables of text, for the terminal and for the report. */
 
@@ -69,7 +69,7 @@ export const actionTable = <A extends Subject>(
 ): Table => {
   const { what = (action: A) => action.what } = view
   const verb = (action: A): string =>
-    `${action.kind === 'refusal' ? 'refused: ' : ''}${what(action)}${action.count > 1 ? ` ×${action.count}` : ''}`
+    `${outcomePrefix(action)}${what(action)}${action.count > 1 ? ` ×${action.count}` : ''}`
   // A list of references is long, so it comes last.
   const reference: Column<Action> = ['Reference', (action) => referenceText(action, view.allReferences)]
   return tableOf<A & Action>(
@@ -88,7 +88,13 @@ export const actionTable = <A extends Subject>(
   )
 }
 
-const TITLES = { use: 'Used', refusal: 'Refused', login: 'Logins', session: 'Session keys' } as const
+const TITLES = {
+  use: 'Used',
+  refusal: 'Refused',
+  failure: 'Failed in an outage',
+  login: 'Logins',
+  session: 'Session keys',
+} as const
 
 /** One row for each total of this kind. */
 export const totalTable = <A extends Subject>(
@@ -108,7 +114,7 @@ export const totalTable = <A extends Subject>(
       ['First', ({ firstMicros, isMinute }) => knownTimeText(firstMicros, isMinute)],
       ['Last', ({ lastMicros, isMinute }) => knownTimeText(lastMicros, isMinute)],
       ['Last reference', ({ reference }) => reference],
-      ...(kind === 'refusal' ? [['Why', ({ detail }: Subject) => detail] as const] : []),
+      ...(kind === 'refusal' || kind === 'failure' ? [['Why', ({ detail }: Subject) => detail] as const] : []),
     ],
     totals.filter((total) => total.kind === kind),
   )

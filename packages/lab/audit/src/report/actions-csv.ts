@@ -2,7 +2,10 @@ import { isoTime } from '@hsmlab/base'
 import type { Action } from '../actions/action.ts'
 import type { Activity } from '../actions/activity.ts'
 import { type KeyNames, type NamedAction, namedAction } from '../actions/hsm-activity.ts'
+import type { NamedHolder } from '../actions/user-history.ts'
 import type { HistoryDependant } from '../key-history/history.ts'
+import type { Access } from '../key-history/holder.ts'
+import { whyText } from './access-table.ts'
 import { csvHead, csvLine } from './csv.ts'
 
 const COLUMNS = [
@@ -22,13 +25,15 @@ const COLUMNS = [
   'script',
 ]
 
+type CsvSections = Readonly<{ dependants?: ReadonlyArray<HistoryDependant>; access?: Access<NamedHolder> | undefined }>
+
 const knownTime = (micros: number, { isMinute }: Action): string =>
   isMinute ? `${isoTime(micros).slice(0, 16)}Z` : isoTime(micros)
 
-/** Yields a CSV row for each action, and then for each resource that depends on the key. `namesOf` saves a named copy of a long list. */
+/** Yields a CSV row for each action, and then for each holder and each resource that depends on the key. `namesOf` saves a named copy of a long list. */
 export function* actionsCsv(
   actions: Iterable<NamedAction>,
-  dependants: ReadonlyArray<HistoryDependant> = [],
+  { dependants = [], access }: CsvSections = {},
   namesOf = ({ keyNames }: NamedAction): KeyNames | undefined => keyNames,
 ): Generator<string> {
   yield csvHead(COLUMNS)
@@ -54,6 +59,14 @@ export function* actionsCsv(
       action.script ?? '',
     ])
   }
+  for (const holder of access?.holders ?? []) {
+    const { fromMicros, untilMicros, key, user, via = '', why, clusterId, keyNames } = holder
+    const [from, until] = [isoTime(fromMicros), untilMicros === undefined ? '' : isoTime(untilMicros)]
+    const name = keyNames?.name ?? ''
+    yield csvLine([from, '', 'holder', key, user, via, why, 1, whyText(holder), until, '', clusterId, name, ''])
+  }
+  for (const text of access?.unknown ?? [])
+    yield csvLine(['', '', 'holder', '', '', '', 'unknown', 1, text, '', '', '', '', ''])
   for (const { kind, name, reference = '' } of dependants)
     yield csvLine(['', reference, 'dependant', '', '', '', kind, 1, name, '', '', '', '', ''])
 }

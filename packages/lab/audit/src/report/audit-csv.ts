@@ -1,6 +1,6 @@
 import { isoTime } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
-import { auditActionText } from '@hsmlab/domain/hsm'
+import { auditActionText, HSM_RETURN } from '@hsmlab/domain/hsm'
 import { type Action, referencesOf } from '../actions/action.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { referenceTo } from '../keys/reference.ts'
@@ -26,7 +26,7 @@ const COLUMNS = [
 /** `share`: the action of a record about a share. The record itself names neither the key nor the other user, nor whether the share ended. */
 const cellsOf = (
   { record, atMicros, by = '', about = '' }: TimedRecord,
-  { activity: { index } }: AuditPeriod,
+  { activity: { index, accounts } }: AuditPeriod,
   share: Action | undefined,
 ): ReadonlyArray<string | number> => {
   const { hsmId, sequence, opcode, publicKeyHandle = 0, responseCode, responseText, session } = record
@@ -36,7 +36,10 @@ const cellsOf = (
     isoTime(atMicros),
     hsmId,
     sequence,
-    by,
+    // People type passwords in place of the name.
+    opcode !== 'CN_LOGIN' || responseCode !== HSM_RETURN.userUnknown || accounts.hsms.get(hsmId)?.accounts.has(by)
+      ? by
+      : '',
     share === undefined ? auditActionText(record) : `${share.what} a key`,
     share?.detail.replace(/^\w+ /, '') ?? about,
     keyHandle === undefined ? '' : handleText(keyHandle),

@@ -9,3 +9,9 @@ export const isOfKind = ({ kind }: Pick<Action, 'kind'>, wanted: string): boolea
 /** The total that the console, the reports and the commands show. One line can stand for several calls. */
 export const countOf = (actions: ReadonlyArray<Pick<Action, 'kind' | 'count'>>, kind: CountedKind): number =>
   actions.reduce((sum, action) => sum + (isOfKind(action, kind) ? action.count : 0), 0)
+
+/** The word before the operation of an action that did not succeed. */
+export const outcomePrefix = ({ kind }: Pick<Action, 'kind'>): string => {
+  if (kind === 'refusal') return 'refused: '
+  return kind === 'failure' ? 'failed: ' : ''
+}

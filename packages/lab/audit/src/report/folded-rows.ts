@@ -7,6 +7,7 @@ import { totalsOf } from '../actions/totals.ts'
 import { knownTimeText } from '../format.ts'
 import { describedKeys } from '../key-history/described.ts'
 import type { KeyHistory } from '../key-history/history.ts'
+import { accessTable } from './access-table.ts'
 import { actionTable, clusterColumns, isChange, type Table, totalTable, type View } from './action-tables.ts'
 import { countOf } from './counts.ts'
 import { custodyTable } from './custody-table.ts'
@@ -25,7 +26,8 @@ type Row = Readonly<{
   name: string
   kind: string
   facts: ReadonlyArray<string>
-  custody?: Table | undefined
+  /** The tables before those of the actions. */
+  access?: ReadonlyArray<Table>
   actions: ReadonlyArray<NamedAction>
   view: View<Omit<NamedAction, 'atMicros'>>
 }>
@@ -38,12 +40,12 @@ const nameCells = (name: string, kind: string): Markup => {
     <div>${kindMarkup}</div>`
 }
 
-const foldedRow = ({ name, kind, facts, custody, actions, view: own }: Row): Markup => {
+const foldedRow = ({ name, kind, facts, access = [], actions, view: own }: Row): Markup => {
   const [view, totals] = [{ ...own, allReferences: true }, totalsOf(actions)]
   const tables = [
-    ...(custody === undefined ? [] : [custody]),
+    ...access,
     actionTable('Changes', actions.filter(isChange), view),
-    ...(['session', 'use', 'refusal', 'login'] as const).map((each) => totalTable(each, totals, view)),
+    ...(['session', 'use', 'refusal', 'failure', 'login'] as const).map((each) => totalTable(each, totals, view)),
   ].filter(({ rows }) => rows.length > 0)
   const counts = (['change', 'use', 'refusal'] as const).map((each) => {
     const count = countOf(actions, each)
@@ -104,17 +106,23 @@ const kindText = (keys: KeyHistory['keys']): string => {
 }
 
 /** One row for each key with an action in the period, in the order of their first actions. */
-export const keyRows = ({ summary: activity, custodyOf }: AuditPeriod): Readonly<{ count: number; markup: Markup }> => {
+export const keyRows = (period: AuditPeriod): Readonly<{ count: number; markup: Markup }> => {
+  const { summary: activity, custodyOf, holders } = period
   const wholes = new Map(activity.keys.map((key) => [key.id, key]))
   const rows = [
     ...groupedBy(activity, [...activity.actions, ...activity.secondLines].sort(byTime), ({ keyNames }) => keyNames?.id),
-  ].map(([id, actions]) => (): Row => {
+  ].map(([id, own]) => (): Row => {
     const whole = id === ALL_SESSION_KEYS ? undefined : wholes.get(id)
+    const actions = whole === undefined ? own : [...own, ...holders.accountLines(whole)].sort(byTime)
     const keys = whole === undefined ? [] : describedKeys(activity.index, whole, actions)
     const facts = keys.map((key) => keySummary(key).join(': '))
     const view = { empty: '', what: whatOf(keys), columns: clusterColumns(actions) }
-    const custody = whole && custodyTable({ keys, custody: custodyOf(whole) })
-    return { name: whole?.name ?? id, kind: kindText(keys), facts, custody, actions, view }
+    const inPeriod = whole?.hsm.length ? accessTable({ keys, access: holders.ofKey(whole) }) : undefined
+    const access = [
+      ...(inPeriod === undefined ? [] : [{ ...inPeriod, rest: 'To list all: hsmlab audit key NAME --all' }]),
+      ...(whole === undefined ? [] : [custodyTable({ keys, custody: custodyOf(whole) })]),
+    ]
+    return { name: whole?.name ?? id, kind: kindText(keys), facts, access, actions, view }
   })
   return {
     count: rows.length,

@@ -3,6 +3,7 @@ import { timeText } from '../format.ts'
 import { periodText } from '../gap-notes.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import type { EvidenceSummary } from '../records/check-evidence.ts'
+import { accessTable } from './access-table.ts'
 import { actionTable, isChange, totalTable } from './action-tables.ts'
 import { custodyTable } from './custody-table.ts'
 import { dependantTable, keySummary, keyView, notesOf } from './key-history-tables.ts'
@@ -25,11 +26,13 @@ export const keyPage = (history: KeyHistory, name: string, csvName: string, evid
       ${keys}${notes(notesOf(history))}${evidence.state === 'intact' ? html`<p class="faint">${evidence.lines.join(' ')}</p>` : notes(evidence.lines)}
     </section>
     ${[
+      ...[accessTable(history) ?? []].flat(),
       custodyTable(history),
       actionTable('Changes', history.lines.filter(isChange), view),
       ...[totalTable('session', history.totals, view)].filter(({ rows }) => rows.length > 0),
       totalTable('use', history.totals, view),
       totalTable('refusal', history.totals, view),
+      ...[totalTable('failure', history.totals, view)].filter(({ rows }) => rows.length > 0),
       dependantTable(history, history.dependants),
     ].map((table) => htmlTable(table))}`
   return pageOf(`The history of the key ${name}`, body)

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { groupedCountText } from '@hsmlab/base'
-import { html, type Markup } from '@hsmlab/html-report'
+import { html, type Markup, NOTHING } from '@hsmlab/html-report'
 import { timeText } from '../format.ts'
 import { actionTable, clusterColumns, countedText, emptyText, timeNotes } from './action-tables.ts'
 import { activityChart } from './activity-chart.ts'
@@ -43,6 +43,13 @@ const sessionKeysText = (count: number): string =>
     ? ''
     : `The changes leave out ${groupedCountText(count, 'action')} on session keys, which each person's row counts.`
 
+const failureNote = (count: number): Markup =>
+  count === 0
+    ? NOTHING
+    : html`<p class="faint">
+        ${groupedCountText(count, 'call')} failed in an outage. The refusals do not include them.
+      </p>`
+
 const TOGGLE =
   "const all = [...document.querySelectorAll('details:not(td *)')], open = all.some((each) => !each.open); for (const each of all) each.open = open"
 
@@ -61,6 +68,7 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
     <p class="lead">From <b>${from}</b> to <b>${to}</b> (UTC). Created at ${timeText(madeAtMicros)}.</p>
     ${timeNotes(activity, actions).map((text) => html`<p class="notice">${text}</p>`)} ${logsVerdict(period)}
     <div class="figures">${figures}</div>
+    ${failureNote(countOf(actions, 'failure'))}
     <h2>Findings</h2>
     ${findingsSection(period)}
     <h2>Activity</h2>

@@ -10,6 +10,7 @@ import { findings } from '../findings/findings.ts'
 import { hsmUsers } from '../findings/hsm-users.ts'
 import type { Custody } from '../key-history/custody.ts'
 import { custodyIn } from '../key-history/custody-in.ts'
+import { type Holders, holdersIn } from '../key-history/holders-in.ts'
 import type { WholeKey } from '../keys/find-key.ts'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { Logs } from '../logs/log-source.ts'
@@ -42,6 +43,7 @@ export type AuditPeriod = Checkpoints &
     /** The actions for the page, in which session keys are counted. */
     summary: Activity
     custodyOf: (key: WholeKey) => Custody
+    holders: Holders
     /** The audit records of the HSMs, oldest first. Each iteration unpacks them again. */
     records: Iterable<TimedRecord>
     /** The number of those records for each HSM, with their lowest and highest sequence number. */
@@ -66,7 +68,7 @@ const readPeriod = async (
   control: ControlClient | undefined,
   audit: AuditResults,
   period: Period,
-): AsyncResult<Pick<AuditPeriod, 'activity' | 'custodyOf' | 'verified' | 'findings' | 'faultHistory'>> => {
+): AsyncResult<Pick<AuditPeriod, 'activity' | 'custodyOf' | 'holders' | 'verified' | 'findings' | 'faultHistory'>> => {
   const [derived, users, cutMicros] = [derivedAudit(audit), hsmUsers(), Date.now() * 1000]
   const watch: WatchHsms = (hsmId, fact, reference) => {
     derived.watch(hsmId, fact)
@@ -74,7 +76,7 @@ const readPeriod = async (
   }
   const activity = await activityIn(logs, period, ({ kind }) => kind !== 'read', watch)
   if (E.isLeft(activity)) return activity
-  const { index, keys, span } = activity.right
+  const { index, keys, span, accounts, actions } = activity.right
   const verified = await verifyEvidence(logs, E.right(audit), { pass: { derived, broken: index.broken } })
   if (E.isLeft(verified)) return verified
   const { toMicros = Infinity } = span
@@ -82,8 +84,16 @@ const readPeriod = async (
     ? findings(instance, { at: { _tag: 'time', atMicros: toMicros - 1 } }, { logs, control })
     : findings(instance, {}, { logs, control, indexed: { index, users, cutMicros } }))
   const custodyOf = await custodyIn(logs, index, keys)
+  const holders = await holdersIn(logs, index, accounts, actions, { span })
   const faultHistory = await faultHistoryIn(logs)
-  return E.right({ activity: activity.right, custodyOf, verified: verified.right, findings: found, faultHistory })
+  return E.right({
+    activity: activity.right,
+    custodyOf,
+    holders,
+    verified: verified.right,
+    findings: found,
+    faultHistory,
+  })
 }
 
 /** A report needs the audit sink's records. Without them, the error names all evidence that is damaged or out of reach. */

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type Action, type AllActions, resetNotes } from '@hsmlab/audit/replay'
+import { type Action, type AllActions, outcomePrefix, resetNotes } from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/base'
 import { prove } from '../commands.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'
@@ -11,11 +11,12 @@ export const ACTION_KINDS = [
   { value: 'export', text: 'Exports' },
   { value: 'use', text: 'Uses' },
   { value: 'refusal', text: 'Refused' },
+  { value: 'failure', text: 'Failed' },
 ] as const
 
 /** `3× sign`, or `refused: login`. */
 export const whatText = ({ kind, count, what }: Pick<Action, 'kind' | 'count' | 'what'>): string =>
-  `${kind === 'refusal' ? 'refused: ' : ''}${count > 1 ? `${count.toLocaleString('en')}× ` : ''}${what}`
+  `${outcomePrefix({ kind })}${count > 1 ? `${count.toLocaleString('en')}× ` : ''}${what}`
 
 /** How long a count of uses lasted. Empty for a single action. */
 export const durationText = ({ atMicros, lastMicros = atMicros, isMinute }: Action): string => {

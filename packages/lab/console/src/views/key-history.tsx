@@ -1,6 +1,7 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import {
+  accessTable,
   type Action,
   type ActionTotal,
   countOf,
@@ -84,6 +85,32 @@ export const Custody = ({ history }: Pick<Props, 'history'>): JSX.Element => {
           </tr>
         ))}
       </Table>
+    </section>
+  )
+}
+
+export const Access = ({ history }: Pick<Props, 'history'>): JSX.Element | null => {
+  const table = accessTable(history, dateAndClock)
+  if (table === undefined) return null
+  const { title, columns, rows } = table
+  return (
+    <section>
+      <h2>{title}</h2>
+      {rows.length === 0 ? (
+        <p class="f">Nobody in this period.</p>
+      ) : (
+        <Table label={title} heads={columns}>
+          {rows.map((row, i) => (
+            <tr key={i}>
+              {row.map((text, column) => (
+                <td key={column} class={column === row.length - 1 ? 'what' : 'm'}>
+                  {text}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </Table>
+      )}
     </section>
   )
 }

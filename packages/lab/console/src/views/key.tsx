@@ -15,7 +15,7 @@ import { isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { Losses } from '../components/action-parts.tsx'
 import { KeyCard } from './key-card.tsx'
-import { Custody, Lines, Uses } from './key-history.tsx'
+import { Access, Custody, Lines, Uses } from './key-history.tsx'
 import { KeyTimeline } from './key-timeline.tsx'
 
 type HistoryQuery = ParamsOf<HistoryMethods['keyStory']>
@@ -110,6 +110,7 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
           <>
             <Remarks story={story} omitted={omitted} />
             <Custody history={story} />
+            <Access history={story} />
             <Uses
               history={{ ...story, totals: story.totals.filter(({ kind }) => kind !== 'session') }}
               omitted={omitted.totals}
