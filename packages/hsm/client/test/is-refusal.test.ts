@@ -2,7 +2,14 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { rejection } from '@hsmlab/pkcs11'
 import { combineResults } from '../src/application/combine-results.ts'
-import { connectionLostFailure, isRefusal, outcomeUnknownFailure, refusal } from '../src/failure.ts'
+import {
+  availabilityFailure,
+  connectionLostFailure,
+  isDenial,
+  isRefusal,
+  outcomeUnknownFailure,
+  refusal,
+} from '../src/failure.ts'
 import { THROTTLED } from '../src/limits.ts'
 
 const DENIED = rejection('CKR_FUNCTION_FAILED', 'Only an admin can create a user.')
@@ -21,4 +28,9 @@ test('an unknown outcome, a lost connection and throttling are no refusals', (t)
   t.false(isRefusal(outcomeUnknownFailure(undefined, 'The key was deleted')))
   t.false(isRefusal(connectionLostFailure))
   t.false(isRefusal(refusal(0, THROTTLED, new Uint8Array(0))))
+})
+
+test('a key that too few HSMs have is refused, but not denied', (t) => {
+  t.true(isRefusal(availabilityFailure(1)))
+  t.deepEqual([availabilityFailure(1), connectionLostFailure, DENIED].map(isDenial), [false, false, true])
 })

@@ -12,7 +12,7 @@ type Description = Pick<Action, 'what' | 'detail'> &
 
 const LOGIN_REFUSALS: Readonly<Record<number, string>> = {
   [HSM_RETURN.userUnknown]: 'The HSM has no user of this name and role.',
-  [HSM_RETURN.loginFailure]: 'The password or the second factor was wrong, or the user is locked out.',
+  [HSM_RETURN.loginFailure]: 'The password or the second factor was wrong.',
 }
 
 /** Returns `undefined` for actions on keys, for the end of a session, and for the routine work of the service. */
@@ -21,7 +21,9 @@ const describe = (event: HsmEvent, account: AccountChange | undefined): Descript
     case 'LoginSucceeded':
       return { kind: 'login', by: event.username, what: 'logged in', detail: '' }
     case 'LoginRefused': {
-      const detail = LOGIN_REFUSALS[event.hsmReturn] ?? `HSM error ${event.hsmReturn}`
+      const isLocked = event.hsmReturn === HSM_RETURN.loginFailure && account?.before?.isLocked === true
+      const cause = isLocked ? 'The user is locked out.' : LOGIN_REFUSALS[event.hsmReturn]
+      const detail = cause ?? `HSM error ${event.hsmReturn}`
       // People type passwords in place of the name.
       return { kind: 'refusal', by: account?.isKnown === true ? event.username : '', what: 'login', detail }
     }

@@ -27,7 +27,7 @@ export type Holder = AccessConditions &
     backups?: Readonly<{ count: number; firstId: string; lastId: string }>
   }>
 
-/** The holders whose access overlaps a period, oldest first. The list is complete only if `unknown` is empty. */
+/** The holders whose access overlaps a period, oldest first, and those in backups last. The list is complete only if `unknown` is empty. */
 export type Access<Entry extends Holder = Holder> = Readonly<{
   holders: ReadonlyArray<Entry>
   /** A sentence for each thing that could not be read or was not recorded. */

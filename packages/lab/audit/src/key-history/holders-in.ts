@@ -200,7 +200,8 @@ const sessionHolder = ({ clusterId, handle, made, deletedAtMicros: untilMicros }
 const overlaps = (span: Span, { fromMicros, untilMicros = Infinity }: BackupLife | Holder): boolean =>
   isWithin(span, fromMicros, untilMicros - fromMicros)
 
-const byStart = (a: Holder, b: Holder): number => a.fromMicros - b.fromMicros
+const inListOrder = (a: Holder, b: Holder): number =>
+  Number(a.via === 'backup') - Number(b.via === 'backup') || a.fromMicros - b.fromMicros
 
 /** `accounts` must have followed the logs that `index` has read. `actions` has the changes to users. This also runs in a browser. */
 export const holdersIn = async (
@@ -223,8 +224,8 @@ export const holdersIn = async (
 
   const holdersOf = (key: HsmKey, users: Iterable<string>): ReadonlyArray<Holder> => {
     const { clusterId, handle, made, steps } = key
-    if (!isWhole && isCloneCopy(index, key) && steps.every(({ event }) => event._tag !== 'Shared')) return []
-    const replicas = replicasOf(key)
+    const isLeftOut = !isWhole && isCloneCopy(index, key) && steps.every(({ event }) => event._tag !== 'Shared')
+    const replicas = isLeftOut ? new Map() : replicasOf(key)
     const isClone = (index.clusterOf.get(made?.hsmId ?? '') ?? clusterId) !== clusterId
     return [...users].flatMap((user) => {
       const subject = { user, clusterId, key: handleText(handle) }
@@ -240,7 +241,7 @@ export const holdersIn = async (
     const clusters = new Set(material.map(({ clusterId }) => clusterId))
     const count = unread.filter(({ clusterId }) => clusters.has(clusterId)).length
     return {
-      holders: holders.filter((holder) => overlaps(span, holder)).sort(byStart),
+      holders: holders.filter((holder) => overlaps(span, holder)).sort(inListOrder),
       unknown: [
         ...unreadOf(logs, index, material),
         ...(E.isLeft(backups) ? ["Backups: the controller's log cannot be read."] : []),

@@ -5,14 +5,14 @@ import type { KeyHistory } from '../key-history/history.ts'
 import type { Access, Holder } from '../key-history/holder.ts'
 import type { Column, Table } from './action-tables.ts'
 
-const REASONS = { owner: 'owner', share: 'share', admin: "admin, by setting a holder's password" } as const
+const REASONS = { owner: 'owner', share: 'share', admin: "admin (can set a holder's password)" } as const
 
 const UNRECORDED: Access = { holders: [], unknown: ['The release that wrote this history did not record it.'] }
 
 const placeText = ({ via, clusterId, backups }: Holder): string => {
   if (backups === undefined) return via === 'clone' ? `in the clone ${clusterId}` : ''
   const { count, firstId, lastId } = backups
-  return `after restoring ${count === 1 ? firstId : `one of ${countText(count, 'backup')}, the last ${lastId}`}`
+  return `in ${count === 1 ? firstId : `${countText(count, 'backup')} up to ${lastId}`}`
 }
 
 /** The reason for the access, with its place and its conditions. */
