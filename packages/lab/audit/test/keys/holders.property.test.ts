@@ -207,8 +207,8 @@ for (const seed of SEEDS)
     const read = await readLogs()
     const ofKeys = await Promise.all(keys.map((key) => keyHistoryIn(read, handleText(key), {})))
     const ofUsers = await Promise.all(NAMES.map((name) => userHistoryIn(read, name, {})))
-    for (const histories of [ofKeys, ofUsers]) {
-      const holders = histories.flatMap((history) => (E.isRight(history) && history.right.access?.holders) || [])
+    for (const histories of [ofKeys.map(right), ofUsers.map(right)]) {
+      const holders = histories.flatMap(({ access }) => access?.holders ?? [])
       for (const { step, atMicros, found } of moments) t.deepEqual(claimsAt(holders, atMicros), found, step)
     }
     await close()
