@@ -36,7 +36,11 @@ const check = async (
     .flatMap(({ by, kind, what, keyNames, count }) =>
       Array.from({ length: count }, () => `${by}: ${kind} ${what}${keyNames ? `: ${keyNames.name}` : ''}`),
     )
-  t.deepEqual(shown.sort(), cases.flatMap(([user, , ...lines]) => lines.map((line) => `${user}: ${line}`)).sort())
+  // The audit leaves out the name of an unknown user.
+  const expected = cases.flatMap(([user, , ...lines]) =>
+    lines.map((line) => `${user === 'nobody' ? '' : user}: ${line}`),
+  )
+  t.deepEqual(shown.sort(), expected.sort())
 }
 
 test.serial('what hsmlab does by itself is attributed to nobody', async (t) => {

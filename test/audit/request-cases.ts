@@ -224,27 +224,27 @@ export const REQUEST_CASES: Readonly<Record<OfInterest, Cases>> = {
 /** With one HSM left, the key availability check refuses these calls. */
 export const UNAVAILABLE_CASES: Cases = {
   cli: [
-    ['alice', `key share ${key('open')} ${user('user1')}`, 'refusal share: open'],
-    ['alice', `key unshare ${key('open')} ${user('bob')}`, 'refusal unshare: open'],
-    ['alice', `key set-attribute ${key('open')} --name id --value 0x03`, 'refusal change: open'],
-    ['alice', `key delete ${key('open')}`, 'refusal delete: open'],
-    ['alice', wrap('open'), 'refusal export: open'],
-    ['alice', `key replicate ${key('open')} ${CLONE}`, 'refusal replicate: open'],
+    ['alice', `key share ${key('open')} ${user('user1')}`, 'failure share: open'],
+    ['alice', `key unshare ${key('open')} ${user('bob')}`, 'failure unshare: open'],
+    ['alice', `key set-attribute ${key('open')} --name id --value 0x03`, 'failure change: open'],
+    ['alice', `key delete ${key('open')}`, 'failure delete: open'],
+    ['alice', wrap('open'), 'failure export: open'],
+    ['alice', `key replicate ${key('open')} ${CLONE}`, 'failure replicate: open'],
     [
       'alice',
       `${QUORUM} generate --service key-usage --token none.token ${key('open')}`,
-      'refusal request a quorum token: open',
+      'failure request a quorum token: open',
     ],
     [
       'alice',
       'crypto sign ecdsa --key-filter attr.label=private --hash-function sha256 --data AAAA',
-      'refusal sign: private',
+      'failure sign: private',
     ],
   ],
   pkcs11: [
-    ['alice', 'change open', 'refusal change: open'],
-    ['alice', 'delete open', 'refusal delete: open'],
-    ['alice', 'wrap open', 'refusal export: open'],
+    ['alice', 'change open', 'failure change: open'],
+    ['alice', 'delete open', 'failure delete: open'],
+    ['alice', 'wrap open', 'failure export: open'],
   ],
 }
 

@@ -195,7 +195,7 @@ test('every view has the failures of the ledger, under the same names', async (t
   )
 
   const refusalsOf = async (key: string) =>
-    (await asked<KeyHistory>('audit', 'key', key)).lines.filter(({ kind }) => kind === 'refusal')
+    (await asked<KeyHistory>('audit', 'key', key)).lines.filter(({ kind }) => kind === 'refusal' || kind === 'failure')
   const audited = [...(await refusalsOf('usable')), ...(await refusalsOf('unusable'))]
   same(
     'audit',

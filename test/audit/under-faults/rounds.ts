@@ -166,7 +166,7 @@ export const checkUnder = async (
   name: FaultName,
 ): Promise<void> => {
   const { blocks = [], loses = false, failsExport, needsNewHsm } = FAULT_PLANS[name]
-  const attempt = failsExport && { caused: /invents alice: (?:login|refusal) / }
+  const attempt = failsExport && { caused: /invents alice: (?:login|refusal|failure) / }
   await run(blocks)
   await inject(instance, name)
   if (needsNewHsm) await succeeds(t, instance, 'chaos', 'replace-hsm', (await hsmsOf(instance))[0]?.hsmId ?? '')

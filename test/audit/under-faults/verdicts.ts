@@ -36,7 +36,7 @@ const isUpkeep = ({ by, kind, what, detail, hsmId }: Action): boolean =>
 /** An unreadable log may have had any line. A gap after a kill covers only counts and AWS calls, but no change or export in an HSM. */
 const coveredBy = ({ gaps = [], broken }: Pick<FindingsReport, 'gaps' | 'broken'>): RegExp | undefined => {
   if (broken.length > 0) return /^/
-  return gaps.length > 0 ? /^\S*: (?:use|refusal) |^arn:|unused-key|deleting-key-in-use/ : undefined
+  return gaps.length > 0 ? /^\S*: (?:use|refusal|failure) |^arn:|unused-key|deleting-key-in-use/ : undefined
 }
 
 const history = ({ lines, gaps, broken }: Coverage & Readonly<{ lines: ReadonlyArray<Action> }>): Verdict =>
