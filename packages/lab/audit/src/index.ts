@@ -1,6 +1,6 @@
 export type { Action, ActionTotal, Coverage } from './actions/action.ts'
 export { type AllActions, allActions } from './actions/all-actions.ts'
-export { type UserHistory, userHistory } from './actions/user-history.ts'
+export { type UserHistory, userHistory } from './key-history/user-history.ts'
 export { hostLossText, isControllerStopped, lossesInRegion, lossTexts, repairLossText } from './records/loss-text.ts'
 export { type AuditPeriod, auditPeriod, unobservedIn } from './report/period.ts'
 export { auditClockGaps, auditRecords, followAudit } from './records/records.ts'

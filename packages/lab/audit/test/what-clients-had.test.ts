@@ -1,5 +1,5 @@
 import test from 'ava'
-import { userHistoryIn } from '../src/actions/user-history.ts'
+import { userHistoryIn } from '../src/key-history/user-history.ts'
 import { diffIn } from '../src/diff/diff.ts'
 import { stateIn } from '../src/diff/state-at.ts'
 import { evaluateFacts } from '../src/findings/evaluate-facts.ts'

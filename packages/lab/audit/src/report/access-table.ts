@@ -1,5 +1,5 @@
 import { countText } from '@hsmlab/base'
-import type { NamedHolder } from '../actions/user-history.ts'
+import type { NamedHolder } from '../key-history/user-history.ts'
 import { timeText as utcText } from '../format.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import type { Access, Holder } from '../key-history/holder.ts'

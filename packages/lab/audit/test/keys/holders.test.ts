@@ -1,7 +1,7 @@
 import test from 'ava'
 import { CANNOT_REACH } from '@hsmlab/aws-kms'
 import { activityIn } from '../../src/actions/activity.ts'
-import { userHistoryIn } from '../../src/actions/user-history.ts'
+import { userHistoryIn } from '../../src/key-history/user-history.ts'
 import { keyHistoryIn } from '../../src/key-history/key-history.ts'
 import { bundledHistory } from '../../src/provable/bundled-history.ts'
 import type { Period } from '../../src/replay/when.ts'
