@@ -7,7 +7,8 @@ import type { AuditedOperation, HSM_REQUEST_CLASSES } from '@hsmlab/protocol'
 export type RequestCase = readonly [user: string, call: string, ...lines: ReadonlyArray<Line>]
 
 type Use = 'sign' | 'verify' | 'encrypt' | 'decrypt' | 'wrap' | 'login'
-type Line = `${'change' | 'export' | 'use'} ${string}` | `refusal ${AuditedOperation | Use}${'' | `: ${string}`}`
+type Line =
+  `${'change' | 'export' | 'use'} ${string}` | `${'refusal' | 'failure'} ${AuditedOperation | Use}${'' | `: ${string}`}`
 
 type Cases = Readonly<Partial<Record<'cli' | 'pkcs11' | 'java', ReadonlyArray<RequestCase>>>>
 type Classes = typeof HSM_REQUEST_CLASSES

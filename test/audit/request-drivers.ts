@@ -83,7 +83,7 @@ export const prepareTokens = async (t: ExecutionContext, instance: Instance, app
   await writeFile(instance.file('user.token'), JSON.stringify(approval))
 }
 
-/** Runs the cases, and checks that exactly those with a refusal fail. */
+/** Runs the cases, and checks that exactly those with a refusal or a failure fail. */
 export const runCases = async (
   t: ExecutionContext,
   instance: Instance,
@@ -93,6 +93,9 @@ export const runCases = async (
   const results = await makeCalls(instance, cases)
   t.deepEqual(
     cases.map(([user, call], at) => `${user}: ${call}: ${results[at]}`),
-    cases.map(([user, call, ...lines]) => `${user}: ${call}: ${/\brefusal/.test(lines.join()) ? 'refused' : 'done'}`),
+    cases.map(
+      ([user, call, ...lines]) =>
+        `${user}: ${call}: ${/\b(?:refusal|failure)/.test(lines.join()) ? 'refused' : 'done'}`,
+    ),
   )
 }
