@@ -243,7 +243,8 @@ export const UNAVAILABLE_CASES: Cases = {
     ],
   ],
   pkcs11: [
-    ['alice', 'change open', 'failure change: open'],
+    // PKCS#11 denies this change in a healthy cluster too.
+    ['alice', 'change open', 'refusal change: open'],
     ['alice', 'delete open', 'failure delete: open'],
     ['alice', 'wrap open', 'failure export: open'],
   ],
