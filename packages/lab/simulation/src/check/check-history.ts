@@ -2,6 +2,7 @@ import * as A from 'fp-ts/lib/Array.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/base'
 import type { Hsm } from '@hsmlab/hsm-node'
+import type { HsmFact } from '@hsmlab/domain/hsm'
 import { type Cluster, placementsOf } from '../cluster/cluster.ts'
 import type { Journal } from '../history/record.ts'
 import { deletesHsm, losesStorage, type Plan, STEADY_AES, STEADY_PAIR } from '../history/steps.ts'
@@ -94,6 +95,10 @@ const findingOf = async (hsm: Hsm): Promise<E.Either<Violation, Finding>> => {
   return E.right({ holdings, live, log: { hsmId, facts: facts.right } })
 }
 
+/** An HSM whose key was destroyed while it was off logs the zeroization directly after its next start. */
+const isOwnZeroization = ({ event }: HsmFact, index: number, facts: ReadonlyArray<HsmFact>): boolean =>
+  event.type === 'HsmZeroized' && facts[index - 1]?.event.type !== 'HsmBooted'
+
 /** Observations of a history: addresses, sampled states, and the audited length of each log. */
 export type Observations = Readonly<{
   samples: ReadonlyArray<Sample>
@@ -124,6 +129,9 @@ export const checkHistory = async (
   const sink = cluster.audit.sink()
   const logs = findings.map(({ log }) => log)
   const remains = remainsOf(cluster)
+  // An HSM that was running when it was decommissioned has waited for the sink. A damaged one may take records with it.
+  const waited = losesStorage(plan) ? [] : remains.filter(({ facts }) => facts.some(isOwnZeroization))
+  const required = new Map([...audited, ...waited.map(({ hsmId, facts }) => [hsmId, facts.length] as const)])
   return [
     ...cluster.findings,
     ...unreadable,
@@ -136,7 +144,7 @@ export const checkHistory = async (
     ...checkLosses(plan, cluster),
     ...checkRemains(plan, remains, holdings),
     ...checkAddresses(plan, addresses, addressesOf(cluster)),
-    ...(sink === undefined ? [] : await checkAudit(sink, [...logs, ...remains], audited, cluster.world.verifier)),
+    ...(sink === undefined ? [] : await checkAudit(sink, [...logs, ...waited], required, cluster.world.verifier)),
     ...(await checkController(cluster)),
     ...(plan.seed % DAMAGED_EVERY === 0 ? await checkDamage(cluster) : []),
     ...checkHandles(journal),

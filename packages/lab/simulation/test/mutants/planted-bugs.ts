@@ -96,6 +96,16 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
+    title: 'a leaving HSM that does not wait for the audit sink',
+    promise: 'P6',
+    mutant: {
+      name: 'leave-before-the-audit',
+      module: 'hsm-node/src/node/hsm-node.ts',
+      search: 'slots.decommission(hsmId, awaitsAudit)',
+      replacement: 'slots.decommission(hsmId, false)',
+    },
+  },
+  {
     title: 'an HSM that reuses handles after a restart',
     promise: 'P3',
     mutant: {
