@@ -1,6 +1,6 @@
 import test from 'ava'
 import { SEED } from '@hsmlab/ports/seed'
-import { agreement } from '../support/cluster.ts'
+import { agreement, makeKey } from '../support/cluster.ts'
 import { bin, startInstance } from '../support/instance.ts'
 import { NODE } from '@hsmlab/ports/programs'
 import { run } from '../support/run.ts'
@@ -15,13 +15,33 @@ test('consumers get each event once through random faults over NATS, although on
   if (binary === undefined) return
   process.env['HSMLAB_NATS_SERVER'] = binary
   const instance = await startInstance(t, { permanent: true, args: ['--nats', 'local'] })
-  const scenario = ['chaos', 'run', 'random', '--duration', '150s', '--seed', String(SEED), '--data', instance.data, '--yes']
+  await makeKey(t, instance, 'before')
+  const scenario = [
+    'chaos',
+    'run',
+    'random',
+    '--duration',
+    '150s',
+    '--seed',
+    String(SEED),
+    '--data',
+    instance.data,
+    '--yes',
+  ]
   let isRunning = true
-  const chaos = run(NODE, [bin('hsmlab'), ...scenario], { cwd: instance.folder, millisMax: 600_000 }).finally(() => (isRunning = false))
+  const chaos = run(NODE, [bin('hsmlab'), ...scenario], { cwd: instance.folder, millisMax: 600_000 }).finally(
+    () => (isRunning = false),
+  )
 
   const seen: EventJson[] = []
   const resume = async () => {
-    const { stdout, stderr } = await instance.hsmlab('events', '--all', '--json', '--cursor-file', instance.file('cursor'))
+    const { stdout, stderr } = await instance.hsmlab(
+      'events',
+      '--all',
+      '--json',
+      '--cursor-file',
+      instance.file('cursor'),
+    )
     t.notRegex(stderr, /without the cursor/)
     seen.push(...parseEvents(stdout.toString()))
   }
@@ -31,6 +51,7 @@ test('consumers get each event once through random faults over NATS, although on
   t.true(isRunning, 'The kills have outlasted the faults.')
   t.log((await chaos).text.split('\n').findLast((line) => /PASSED|FAILED|INCONCLUSIVE/.test(line)))
   await resuming
+  await makeKey(t, instance, 'after')
   await agreement(instance, 3)
   t.log(`${await compareInventory(t, instance)} events in the inventory`)
 
@@ -38,7 +59,10 @@ test('consumers get each event once through random faults over NATS, although on
   await resume()
   const listed = await eventsOf(t, instance, '--all')
   const byLog = (events: ReadonlyArray<EventJson>) =>
-    Object.groupBy(events.map(({ point, type, reference, by, data }) => JSON.stringify([point, type, reference, by, data])), (line) => line.split(':')[0] ?? '')
+    Object.groupBy(
+      events.map(({ point, type, reference, by, data }) => JSON.stringify([point, type, reference, by, data])),
+      (line) => line.split(':')[0] ?? '',
+    )
   t.deepEqual(byLog(seen), byLog(listed))
   t.true(listed.filter(({ type }) => type === 'FaultInjected').length > 10)
   t.log(`${listed.length} events in all`)

@@ -366,6 +366,16 @@ const measureRows = (figures: Figures): ReadonlyArray<Row> => [
   ...lossRows(figures),
   ...ifMeasured(figures.replay, replayRow),
   ...ifMeasured(figures.listing, listingRow),
+  ...ifMeasured(figures.resuming, ({ events, newEvents, smallMillis, millis: large, listMillis, pagesMillis }) => [
+    [
+      `Resuming after ${whole(events)} events`,
+      `${whole(large)} ms for ${newEvents} new ones, ratio ${(large / smallMillis).toFixed(2)} to a tenth of the history`,
+    ],
+    [
+      'Catching up over HTTP',
+      `${whole(pagesMillis)} ms, events --json ${whole(listMillis)} ms, ratio ${(pagesMillis / listMillis).toFixed(2)}`,
+    ],
+  ]).flat(),
   ...ifMeasured(figures.growth, growthRow),
   ...ifMeasured(figures.report, ({ keys, reportMillis, replayMillis }) => [
     `Audit report on ${whole(keys)} keys`,

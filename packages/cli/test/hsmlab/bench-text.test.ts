@@ -51,6 +51,7 @@ const figures: Figures = {
     largeEvents: 1,
     largePeakBytes: 1,
   },
+  resuming: { events: 10, newEvents: 1, smallMillis: 1, millis: 1, listMillis: 1, pagesMillis: 1 },
   growth: { sessionKeys: 1, largeSessionKeys: 10, commands: [{ command: 'backup list', millis: 2, largeMillis: 3 }] },
   report: { keys: 1, reportMillis: 1, replayMillis: 1 },
   story: { events: 1, uses: 1, millis: 1, peakBytes: 1 },

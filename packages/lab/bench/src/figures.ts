@@ -82,6 +82,14 @@ export type ZoneLoss = Readonly<{
 export type ReplaySpeed = Readonly<{ events: number; sessions: number; mixed: number; keys: number }>
 
 /**
+ * `events --after-cursor` for `newEvents`, on a running instance with `events` events, and on one with a tenth of them. `listMillis` and
+ * `pagesMillis` are for all events, from `events --json` and from `GET /v1/events`.
+ */
+export type ResumingSpeed = Readonly<
+  Record<'events' | 'newEvents' | 'smallMillis' | 'millis' | 'listMillis' | 'pagesMillis', number>
+>
+
+/**
  * Whole commands on a stopped instance with `events` mixed events: `replay`, `events`, `events --all`, and the latter until its reader has
  * closed the pipe. `largePeakBytes` is the memory of `events` after sessions have filled the log up to `largeEvents`.
  */
@@ -310,6 +318,7 @@ export type Measurements = Readonly<{
   largeCluster: LargeCluster
   replay: ReplaySpeed
   listing: ListingSpeed
+  resuming: ResumingSpeed
   growth: HistoryGrowth
   report: ReportSpeed
   story: KeyHistorySpeed

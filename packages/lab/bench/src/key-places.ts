@@ -11,7 +11,7 @@ type Holder = Readonly<{ data: string; socket: string; pin: string }>
 /** The CKA_ID of each key, set by p11-bench.c. */
 const IDS: Readonly<Record<TlsKey, string>> = { ecdsa: '0x01', rsa: '0x02' }
 
-const CLI = findAbove(import.meta.url, 'packages/cli/bin/cloudhsm-cli.mjs')
+export const CLI = findAbove(import.meta.url, 'packages/cli/bin/cloudhsm-cli.mjs')
 
 const PLAIN = 'openssl_conf = openssl_init\n[openssl_init]\n'
 

@@ -15,7 +15,7 @@ import { BenchFailure, runTool } from './run-tool.ts'
 import { HSMLAB, startInstance } from './targets.ts'
 
 /** Creates a stopped instance in `folder`. Returns a function that opens the log of one of its HSMs. */
-const hsmLogIn = async (folder: string): Promise<() => Promise<EventStore>> => {
+export const hsmLogIn = async (folder: string): Promise<() => Promise<EventStore>> => {
   await using _instance = await startInstance(folder)
   const paths = instancePaths(folder)
   const storage = levelStorage(paths.hsmsIn((await readdir(paths.hsms))[0] ?? ''))

@@ -23,6 +23,7 @@ import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
 import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
 import { measureListing } from './measure-listing.ts'
+import { measureResuming } from './measure-resuming.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
@@ -30,7 +31,7 @@ import { ALL_ROWS, measureRates, QUICK_ROWS } from './measure-rates.ts'
 import { measureReport } from './measure-report.ts'
 import { measureS3 } from './measure-s3.ts'
 import { keysInModule, missingForTls } from './nginx.ts'
-import { replaySpeed, type SampleEvents, sampleEvents } from './replay-speed.ts'
+import { EVENTS, replaySpeed, type SampleEvents, sampleEvents } from './replay-speed.ts'
 import { type BenchInstance, startInstance, startSoftHsm, startTemporary } from './targets.ts'
 import { warmUp } from './warm-up.ts'
 
@@ -246,9 +247,13 @@ const databases: Measure = async (context) => {
 
 const replay: Measure = async (context) => ({ replay: await replaySpeed(await recordEvents(context), context.folder) })
 
-const events: Measure = async (context) => ({
-  listing: await measureListing(await recordEvents(context), join(context.folder, 'listing'), context.quick ? 2 : 10),
-})
+const events: Measure = async (context) => {
+  const [sample, { folder, quick }] = [await recordEvents(context), context]
+  return {
+    listing: await measureListing(sample, join(folder, 'listing'), quick ? 2 : 10),
+    resuming: await measureResuming(sample, join(folder, 'resuming'), quick ? EVENTS / 10 : EVENTS),
+  }
+}
 
 const audit: Measure = async ({ folder, quick }) => ({
   counting: await measureCounting(join(folder, 'counting')),
