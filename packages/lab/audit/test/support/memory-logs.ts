@@ -54,12 +54,12 @@ export const logs = (sources: ReadonlyArray<LogSource>): Logs => ({
 
 const bytes = toBase64(utf8Bytes('for tests: no secret'))
 
-export const provisioned = (hsmId: HsmId, lane: number): HsmEvent => ({
+export const provisioned = (hsmId: HsmId, lane: number, zone = 'us-east-1a'): HsmEvent => ({
   type: 'HsmProvisioned',
   hsmId,
   clusterId: CLUSTER,
   lane,
-  availabilityZone: 'us-east-1a' as AvailabilityZone,
+  availabilityZone: zone as AvailabilityZone,
   eniIp: '10.0.1.10',
   hsmType: 'hsm2m.medium',
   mode: 'FIPS',

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { eventFold, linesOfBatch } from '@hsmlab/aws-cloudtrail'
 import { isoTime, utf8Bytes } from '@hsmlab/base'
-import type { AvailabilityZone, HsmId, KeyHandle } from '@hsmlab/domain'
+import type { HsmId, KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { encodeHsmFact, type MutableAttributes } from '@hsmlab/domain/hsm'
 import type { Logs } from '../../src/logs/log-source.ts'
@@ -216,10 +216,7 @@ const START: Script = [
       payloadAt: (at) =>
         encodeHsmFact({
           at,
-          event: {
-            ...provisioned(hsmId, index + 1),
-            availabilityZone: SUBNETS[index]?.availabilityZone as AvailabilityZone,
-          },
+          event: provisioned(hsmId, index + 1, SUBNETS[index]?.availabilityZone),
         }),
     },
     control('HsmCreated', { hsmId }),

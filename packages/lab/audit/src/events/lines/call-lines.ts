@@ -44,10 +44,10 @@ export const KEY_USE_LINES = lineTable<Parameters<typeof useFacts.encode>[0]['ev
 })({
   CountingBegan: 'counting of key uses began',
   RecordingBegan: 'recording of key uses and requests began',
-  KeyUsed: '{handle}: {operation}[ by {user}] in {program}[ refused with {refusal.code}], count {count}',
+  KeyUsed: '{handle}: {operation}[ by {user}] in {program}[ failed with {refusal.code}], count {count}',
   KeyNotFound: missLine,
   RequestMade:
-    '[{handle}: ]{operation}[ ({subject})][ under {wrappingHandle}][ by {user}][ in {program}][ refused with {refusal.code}], count {count}',
+    '[{handle}: ]{operation}[ ({subject})][ under {wrappingHandle}][ by {user}][ in {program}][ failed with {refusal.code}], count {count}',
   RecordLost: 'damaged record removed by a repair',
   UsesLost: 'key uses between {fromMicros} and {toMicros} lost: {why}',
   StoppedUncleanly: 'key uses since {fromMicros} may be missing after an unclean stop',
