@@ -11,7 +11,10 @@ import { type EventJson, eventsOf, parseEvents, startFollower } from './event-le
 import { compareInventory, killInventory } from './inventory-example.ts'
 
 const withoutCursors = (events: ReadonlyArray<EventJson>) =>
-  Object.groupBy(events.map(({ cursor: _cursor, ...event }) => event), ({ log }) => log)
+  Object.groupBy(
+    events.map(({ cursor: _cursor, ...event }) => event),
+    ({ log }) => log,
+  )
 
 const cli = async (t: ExecutionContext, { cloudhsmCli }: Home, line: string): Promise<void> => {
   const { status, text } = await cloudhsmCli(USER1, ...line.split(' '))
@@ -28,7 +31,8 @@ test('a cursor file and the example see each event once, through a new HSM, a mo
   const instance = await startInstance(t, { permanent: true })
   const { kms } = clientsAt(instance)
   const [file, seen] = [instance.file('cursor'), [] as EventJson[]]
-  const resume = async (...args: ReadonlyArray<string>) => seen.push(...(await eventsOf(t, instance, '--all', '--cursor-file', file, ...args)))
+  const resume = async (...args: ReadonlyArray<string>) =>
+    seen.push(...(await eventsOf(t, instance, '--all', '--cursor-file', file, ...args)))
   await makeKey(t, instance, 'old')
   const TargetKeyId = (await kms.createKey({})).KeyMetadata?.KeyId
   await kms.createAlias({ AliasName: 'alias/old', TargetKeyId })
@@ -42,7 +46,8 @@ test('a cursor file and the example see each event once, through a new HSM, a mo
   await resume()
   const follower = await startFollower(t, instance, '--all', '--cursor-file', file)
   await succeeds(t, instance, 'clock', 'forward', '1h')
-  await Promise.all([replaceHsm(t, instance, (await hsmsOf(instance))[0]), killInventory(t, instance, 1000)])
+  const [replaced] = await hsmsOf(instance)
+  await Promise.all([replaceHsm(t, instance, replaced), killInventory(t, instance, 1000)])
   await follower.waitFor('output', 'HsmCreated')
   follower.child.kill('SIGTERM')
   await follower.closed
@@ -59,7 +64,15 @@ test('a cursor file and the example see each event once, through a new HSM, a mo
   t.deepEqual(withoutCursors(seen), withoutCursors(await eventsOf(t, instance, '--all')))
   t.deepEqual(await eventsOf(t, instance, '--all', '--from', beforeStop), rest)
   await succeeds(t, instance, 'save', instance.file('state.tgz'))
-  const saved = await instance.hsmlab('events', '--all', '--json', '--after-cursor', beforeStop, '--data', instance.file('state.tgz'))
+  const saved = await instance.hsmlab(
+    'events',
+    '--all',
+    '--json',
+    '--after-cursor',
+    beforeStop,
+    '--data',
+    instance.file('state.tgz'),
+  )
   t.deepEqual(parseEvents(saved.stdout.toString()), rest, saved.stderr)
 
   const log = join(instance.data, 'kms')

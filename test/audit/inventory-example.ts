@@ -15,7 +15,8 @@ import { eventsOf } from './event-ledger.ts'
 type Target = Home & Pick<Instance, 'env'>
 
 const EXAMPLE = join(root, 'examples/key-inventory/inventory.mts')
-const TYPES = 'KeyGenerated,KeyPairGenerated,KeyCreated,KeyInserted,KeyChanged,KeyDeleted,HsmZeroized,HsmDeleted,HsmReplacementStarted'
+const TYPES =
+  'KeyGenerated,KeyPairGenerated,KeyCreated,KeyInserted,KeyChanged,KeyDeleted,HsmZeroized,HsmDeleted,HsmReplacementStarted'
 
 /** Starts the example, and sends SIGKILL at a random moment of the next `millisMax` after its first output. */
 export const killInventory = async (t: ExecutionContext, { env, file }: Target, millisMax: number): Promise<void> => {
@@ -33,13 +34,22 @@ export const compareInventory = async (t: ExecutionContext, target: Target): Pro
   const { status, text } = await run(NODE, [EXAMPLE, target.file('inventory.db')], { env: target.env })
   t.is(status, 0, text)
   using db = new DatabaseSync(target.file('inventory.db'), { readOnly: true })
-  const rows = (query: string): ReadonlyArray<string> => db.prepare(query).all().map((row) => Object.values(row).join(' '))
+  const rows = (query: string): ReadonlyArray<string> =>
+    db
+      .prepare(query)
+      .all()
+      .map((row) => Object.values(row).join(' '))
   const listed = await eventsOf(t, target, '--log', 'hsm,controller', '--type', TYPES)
   const byLog = (lines: ReadonlyArray<string>) => Object.groupBy(lines, (line) => line.split(':')[0] ?? '')
-  t.deepEqual(byLog(rows('SELECT point, type, text FROM history')), byLog(listed.map((each) => `${each.point} ${each.type} ${each.text}`)))
+  t.deepEqual(
+    byLog(rows('SELECT point, type, text FROM history')),
+    byLog(listed.map((each) => `${each.point} ${each.type} ${each.text}`)),
+  )
   const { contents } = await target.asked<Readonly<{ contents: ReadonlyArray<ClusterContents> }>>('replay')
   const replayed = contents.flatMap(({ clusterId, hsmIds, keys }) =>
-    keys.map(({ id, fields: { label, algorithm, owner } }) => [clusterId, id, label, algorithm, owner, hsmIds.length].join(' ')),
+    keys.map(({ id, fields: { label, algorithm, owner } }) =>
+      [clusterId, id, label, algorithm, owner, hsmIds.length].join(' '),
+    ),
   )
   t.true(replayed.length > 0)
   t.deepEqual(rows('SELECT * FROM keys').toSorted(), replayed.toSorted())

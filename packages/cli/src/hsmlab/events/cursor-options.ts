@@ -9,14 +9,20 @@ export type CursorOptions = Readonly<{ afterCursor?: string; cursorFile?: string
 const fileProblem = (message: string): Problem => ({ code: 'CursorFileUnusable', message })
 
 /** The cursor that the options name. It is `START` for a cursor file that is missing or empty. */
-export const cursorOf = async ({ afterCursor, cursorFile, from = '' }: CursorOptions): AsyncResult<Cursor | undefined> => {
+export const cursorOf = async ({
+  afterCursor,
+  cursorFile,
+  from = '',
+}: CursorOptions): AsyncResult<Cursor | undefined> => {
   const saved =
     cursorFile !== undefined && existsSync(namedPath(cursorFile))
       ? await readNamedFile(cursorFile, undefined, { mayBeEmpty: true })
       : E.right('')
   if (E.isLeft(saved)) return E.left(fileProblem(saved.left))
   if (saved.right.trim() !== '')
-    return E.mapLeft(({ code, message }: Problem) => ({ code, message: `${cursorFile}: ${message}` }))(parseCursor(saved.right))
+    return E.mapLeft(({ code, message }: Problem) => ({ code, message: `${cursorFile}: ${message}` }))(
+      parseCursor(saved.right),
+    )
   const given = afterCursor ?? (looksLikeCursor(from) ? from : undefined)
   if (given !== undefined) return parseCursor(given)
   return E.right(cursorFile === undefined ? undefined : START)

@@ -56,7 +56,12 @@ export const movingCursor = (start: Cursor): MovingCursor => {
         else texts.set(log, markText(log, mark))
       }
       moved.clear()
-      const body = [PREFIX, cursor.origin.toString(RADIX), (cursor.resets ?? 0).toString(RADIX), ...texts.values()].join('.')
+      const body = [
+        PREFIX,
+        cursor.origin.toString(RADIX),
+        (cursor.resets ?? 0).toString(RADIX),
+        ...texts.values(),
+      ].join('.')
       return `${body}.${crc32(body).toString(RADIX)}`
     },
   }
@@ -99,7 +104,10 @@ const refusal = (code: 'CursorForeign' | 'CursorOutdated', cause: string): Probl
 
 export const FOREIGN_CURSOR: Problem = refusal('CursorForeign', 'The cursor belongs to another instance.')
 
-export const RESET_CURSOR: Problem = refusal('CursorOutdated', 'The cursor is from before a reset, which has discarded history.')
+export const RESET_CURSOR: Problem = refusal(
+  'CursorOutdated',
+  'The cursor is from before a reset, which has discarded history.',
+)
 
 export const rewrittenLog = (log: LogName, length: number): Problem =>
   refusal(

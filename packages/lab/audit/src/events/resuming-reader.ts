@@ -86,7 +86,9 @@ const listTails = async (
     const firstMicros = events.reduce((first, { atMicros }) => Math.min(first, atMicros), Infinity)
     // The events of a restore depend on its earlier steps.
     const isInRestore = events.length > 0 && reader.right.neededFrom(firstMicros) < firstMicros
-    return events.length > TRIAL_SIZE_MAX || isInRestore ? undefined : { reader: reader.right, result, events, notes, cursor }
+    return events.length > TRIAL_SIZE_MAX || isInRestore
+      ? undefined
+      : { reader: reader.right, result, events, notes, cursor }
   }
 
   const lacksHsmFacts = (event: ListedEvent): boolean =>
@@ -98,7 +100,9 @@ const listTails = async (
       event.keys.some(({ id, isKnown }) => !isArn(id) && !isKnown))
 
   const lacksAliases = ({ events }: Trial): boolean => {
-    const created = new Set(events.flatMap(({ log, type, keys }) => (log === 'kms' && type === 'KeyCreated' ? keys.map(({ id }) => id) : [])))
+    const created = new Set(
+      events.flatMap(({ log, type, keys }) => (log === 'kms' && type === 'KeyCreated' ? keys.map(({ id }) => id) : [])),
+    )
     const lacks = ({ type, keys }: ListedEvent): boolean =>
       type.startsWith('Alias') || keys.some(({ id }) => isArn(id) && !created.has(id))
     return tails.has('kms') && events.some(lacks)
@@ -107,7 +111,9 @@ const listTails = async (
   const first = await attempt()
   if (first === undefined || (!lacksAliases(first) && !first.events.some(lacksHsmFacts))) return first
   if (lacksAliases(first)) tails.delete('kms')
-  const handles = [...new Set(first.events.flatMap(({ keys }) => keys.flatMap(({ id }) => (isArn(id) ? [] : Number(id)))))]
+  const handles = [
+    ...new Set(first.events.flatMap(({ keys }) => keys.flatMap(({ id }) => (isArn(id) ? [] : Number(id))))),
+  ]
   for (const [{ log, contextAt }, tailOf] of hsms) {
     const context = await contextAt?.(tailOf().from, handles)
     if (context === undefined || E.isLeft(context)) continue
@@ -166,7 +172,10 @@ const resumingReader = async (
       await output.flush(trial.cursor)
       return trial.result
     }
-    const whole = current === opened.right ? opened : await eventReader(original, resumed, output, { tails: plainTails(resumed.after), overview })
+    const whole =
+      current === opened.right
+        ? opened
+        : await eventReader(original, resumed, output, { tails: plainTails(resumed.after), overview })
     if (E.isLeft(whole)) return whole
     ;[current, isWhole] = [whole.right, true]
     return current.read(original)

@@ -38,18 +38,24 @@ const selections = fc.constantFrom<EventFilter>(
 test('the listing after the cursor of any event equals the rest of the whole listing', async (t) => {
   let shortReads = 0
   await fc.assert(
-    fc.asyncProperty(acts, selections, fc.oneof(fc.nat(6), fc.nat(400)), fc.boolean(), async (all, filter, back, isStopped) => {
-      const { model, logs } = growingInstance(scriptOf(all))
-      model.isStopped = isStopped
-      const whole = await list(logs(), filter)
-      const [wholeReads, at] = [model.reads, Math.max(0, whole.events.length - 1 - back)]
-      model.reads = 0
-      const rest = await list(logs(), filter, whole.cursors[at])
-      right(rest.result)
-      t.deepEqual(rest.events, whole.events.slice(at + 1))
-      if (rest.events.length > 0 && model.reads < wholeReads / 2) shortReads += 1
-      t.deepEqual((await list(logs(), filter, rest.end)).events, [])
-    }),
+    fc.asyncProperty(
+      acts,
+      selections,
+      fc.oneof(fc.nat(6), fc.nat(400)),
+      fc.boolean(),
+      async (all, filter, back, isStopped) => {
+        const { model, logs } = growingInstance(scriptOf(all))
+        model.isStopped = isStopped
+        const whole = await list(logs(), filter)
+        const [wholeReads, at] = [model.reads, Math.max(0, whole.events.length - 1 - back)]
+        model.reads = 0
+        const rest = await list(logs(), filter, whole.cursors[at])
+        right(rest.result)
+        t.deepEqual(rest.events, whole.events.slice(at + 1))
+        if (rest.events.length > 0 && model.reads < wholeReads / 2) shortReads += 1
+        t.deepEqual((await list(logs(), filter, rest.end)).events, [])
+      },
+    ),
     { numRuns: 150 },
   )
   t.true(shortReads > 15, `${shortReads} listings have read only the new records`)
@@ -82,15 +88,24 @@ testProp(
       seen.push(...events.slice(0, taken ?? Infinity))
       cursor = taken === null ? end : (cursors.slice(0, taken).at(-1) ?? cursor)
     }
-    const byLog = (events: ReadonlyArray<Event>) => Object.groupBy(events.map(({ point }) => point), (point) => point.split(':')[0] ?? '')
+    const byLog = (events: ReadonlyArray<Event>) =>
+      Object.groupBy(
+        events.map(({ point }) => point),
+        (point) => point.split(':')[0] ?? '',
+      )
     t.deepEqual(byLog(seen), byLog((await list(logs(), filter)).events))
   },
   { numRuns: 60 },
 )
 
-const history = (count: number): S.Script => [
-  ...Array.from({ length: count }, (_, index) => [S.generate(index + 1, `key ${index + 1}`), S.replicate(index + 1, `key ${index + 1}`), S.use(1), S.calls(2), S.kms('KeyDisabled')]).flat(),
-]
+const history = (count: number): S.Script =>
+  Array.from({ length: count }, (_, index) => [
+    S.generate(index + 1, `key ${index + 1}`),
+    S.replicate(index + 1, `key ${index + 1}`),
+    S.use(1),
+    S.calls(2),
+    S.kms('KeyDisabled'),
+  ]).flat()
 
 test('the changes of old keys in an old session cost the same after ten times the history', async (t) => {
   const news = [S.change(1, 'renamed', {}, 2), S.destroy(2), S.use(3), S.generate(9999, 'new'), S.calls(1)]
@@ -115,18 +130,32 @@ test('a resumed listing follows its key, also when a second key gets the name', 
   const { end } = await list(logs(), { key: 'ca' })
   write([...script, S.generate(3, 'ca'), S.destroy(2), S.wrap(1, 1)])
   const { events } = await list(logs(), { key: 'ca' }, end)
-  t.deepEqual(events.map(({ type }) => type), ['KeyGenerated', 'KeyWrapped'])
+  t.deepEqual(
+    events.map(({ type }) => type),
+    ['KeyGenerated', 'KeyWrapped'],
+  )
 })
 
 type Model = ReturnType<typeof growingInstance>['model']
-const edit = (log: string, change: (payloads: Uint8Array[]) => unknown) => (model: Model) => change(model.payloads.get(log) as Uint8Array[])
+const edit = (log: string, change: (payloads: Uint8Array[]) => unknown) => (model: Model) =>
+  change(model.payloads.get(log) as Uint8Array[])
 
 const MISFITS: ReadonlyArray<readonly [string, (model: Model) => unknown, string, RegExp]> = [
   ['a reset', (model) => (model.resets = 1), 'CursorOutdated', /before a reset/],
   ['a repair that drops an earlier record', edit('kms', (all) => all.shift()), 'CursorOutdated', /kms .* repaired/],
   ['an older copy of a log', edit(FIRST, (all) => all.splice(-5)), 'CursorOutdated', /hsm-a+ .* older copy/],
-  ['another first record of the controller', edit('controller', (all) => all.shift()), 'CursorForeign', /another instance/],
-  ['an instance without its HSM', (model) => [model.payloads.delete(FIRST), model.away.add('controller')], 'CursorForeign', /another instance/],
+  [
+    'another first record of the controller',
+    edit('controller', (all) => all.shift()),
+    'CursorForeign',
+    /another instance/,
+  ],
+  [
+    'an instance without its HSM',
+    (model) => [model.payloads.delete(FIRST), model.away.add('controller')],
+    'CursorForeign',
+    /another instance/,
+  ],
 ]
 
 for (const [title, change, code, cause] of MISFITS) {

@@ -58,17 +58,28 @@ test('a repeated page, and one from the middle of a page, have the same events',
 
 test('consumers with more filters than the feed has readers each get their own events', async (t) => {
   const { all } = served(keys(30))
-  const types = ['KeyGenerated', 'KeyInserted', 'UserCreated', 'HsmProvisioned', 'HsmCreated', 'LoginSucceeded', 'KeyGenerated']
+  const types = [
+    'KeyGenerated',
+    'KeyInserted',
+    'UserCreated',
+    'HsmProvisioned',
+    'HsmCreated',
+    'LoginSucceeded',
+    'KeyGenerated',
+  ]
   const alone = await Promise.all(types.map((type) => served(keys(30)).all({ type })))
   const together = await Promise.all(types.map((type) => all({ type, limit: 1 })))
-  t.deepEqual(together.map((pages) => pointsOf(...pages)), alone.map((pages) => pointsOf(...pages)))
+  t.deepEqual(
+    together.map((pages) => pointsOf(...pages)),
+    alone.map((pages) => pointsOf(...pages)),
+  )
 })
 
 test('a request waits for the next event, and from=now leaves out the earlier ones', async (t) => {
   const { page, write } = served(keys(3))
   const start = await page({ from: 'now' })
   t.deepEqual([start.events, start.hasMore], [[], false])
-  t.deepEqual(await page({ after: start.cursor, waitMillis: 1 }), { ...start, notes: [] })
+  t.deepEqual(await page({ after: start.cursor, waitMillis: 1 }), start)
   const waiting = page({ after: start.cursor, waitMillis: 60_000 })
   write([...keys(3), S.destroy(1)])
   t.like(await waiting, { events: [{ type: 'KeyDeleted' }], hasMore: false })
@@ -81,6 +92,14 @@ test('a time in from leaves out the earlier events, and the next pages continue 
   const whole = pointsOf(...(await all()))
   t.true(pointsOf(...pages).length < 10)
   t.deepEqual(pointsOf(...pages), whole.slice(whole.indexOf(pointsOf(first)[0] ?? '')))
+})
+
+test('a time in the future gives a cursor at the ends of the logs', async (t) => {
+  const { page } = served(keys(2))
+  const start = await page({ from: '2999-01-01T00:00:00Z' })
+  t.deepEqual(start.events, [])
+  t.regex(start.notes.join(), /lies in the future/)
+  t.like(await served([...keys(2), S.destroy(1)]).page({ after: start.cursor }), { events: [{ type: 'KeyDeleted' }] })
 })
 
 test('an unreachable log is named in each page, ends a wait, and its events follow when it is back', async (t) => {
@@ -113,12 +132,20 @@ test('an earlier cursor stays valid when the log has lost only later records', a
   const { feed, page, write } = served(keys(5))
   const { events, cursor } = await page()
   write(keys(4))
-  t.deepEqual(pointsOf(await page({ after: events.at(-5)?.cursor ?? '' })), events.slice(-4, -2).map(({ point }) => point))
+  t.deepEqual(
+    pointsOf(await page({ after: events.at(-5)?.cursor ?? '' })),
+    events.slice(-4, -2).map(({ point }) => point),
+  )
   t.like(await feed({ after: cursor }), { left: { code: 'CursorOutdated' } })
 })
 
 test('a wrong cursor, type or log is refused', async (t) => {
   const { feed } = served([])
-  const results = await Promise.all([{ after: 'kms:7' }, { type: 'KeyMade' }, { log: 'hsms', from: 'now' }].map(feed))
-  t.deepEqual(results.map((result) => E.isLeft(result) && result.left.code), ['CursorInvalid', 'InvalidArgument', 'InvalidArgument'])
+  const results = await Promise.all(
+    [{ after: 'kms:7' }, { type: 'KeyMade' }, { log: 'hsms', from: 'now' }, { from: '2026-13-01T00:00:00Z' }].map(feed),
+  )
+  t.deepEqual(
+    results.map((result) => E.isLeft(result) && result.left.code),
+    ['CursorInvalid', 'InvalidArgument', 'InvalidArgument', 'InvalidArgument'],
+  )
 })

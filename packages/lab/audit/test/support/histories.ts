@@ -106,4 +106,3 @@ export const scriptOf = (all: Acts): S.Script => {
     }
   })
 }
-

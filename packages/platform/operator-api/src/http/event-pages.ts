@@ -5,7 +5,7 @@ import { KEY_HISTORY_PARAMS } from '../methods/history-methods.ts'
 const isText = (value: unknown): value is string => typeof value === 'string' && value !== ''
 
 const isStart = (value: unknown): value is string =>
-  value === 'now' || (isText(value) && /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(value) && Date.parse(value) >= 0)
+  value === 'now' || (isText(value) && /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(value))
 
 export const EVENTS_PARAMS = {
   after: textParam('CURSOR', 'the cursor of the last event or page', isText),
@@ -18,7 +18,9 @@ export const EVENTS_PARAMS = {
   waitMillis: numberParam('MILLIS', 'how long to wait for a new event [0]', 0, 60_000),
 } as const
 
-export type EventsQuery = Readonly<{ [Name in keyof typeof EVENTS_PARAMS]?: t.TypeOf<(typeof EVENTS_PARAMS)[Name]['codec']> }>
+export type EventsQuery = Readonly<{
+  [Name in keyof typeof EVENTS_PARAMS]?: t.TypeOf<(typeof EVENTS_PARAMS)[Name]['codec']>
+}>
 
 export const EventPage = t.strict({
   events: t.readonlyArray(t.UnknownRecord),
