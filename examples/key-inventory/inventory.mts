@@ -1,10 +1,11 @@
 // Keeps an inventory of HSM keys in SQLite. Usage: node inventory.mts [--follow] [FILE]. See docs/guides/replay.md.
 import { DatabaseSync } from 'node:sqlite'
 import { parseArgs } from 'node:util'
-import { events, type HsmlabEvent } from 'hsmlab/events'
+import { events, EventsError, type HsmlabEvent } from 'hsmlab/events'
 
 const { values, positionals } = parseArgs({ options: { follow: { type: 'boolean' } }, allowPositionals: true })
-const db = new DatabaseSync(positionals[0] ?? 'inventory.db', { timeout: 5000 })
+const [file = 'inventory.db'] = positionals
+const db = new DatabaseSync(file, { timeout: 5000 })
 db.exec(`
   PRAGMA journal_mode = WAL;
   PRAGMA synchronous = NORMAL;
@@ -37,21 +38,27 @@ const apply = ({ log, clusterId, ...event }: HsmlabEvent<(typeof types)[number],
 }
 
 const after = sql.get`SELECT cursor FROM progress`?.['cursor']?.toString()
-for await (const item of events({ after, logs: ['hsm', 'controller'], types })) {
-  if (item.type === 'Notice') console.error(item.message)
-  else if (item.type === 'Disconnected' || item.type === 'LogsUnavailable') {
-    const causes = item.type === 'Disconnected' ? [item] : item.logs
-    console.error(`The inventory is not up to date. ${causes.map(({ message }) => message).join(' ')}`)
-    if (!values.follow) process.exit(1)
-  } else {
-    // The result and its cursor are stored together, so a kill loses or repeats no event.
-    db.exec('BEGIN')
-    if (item.type !== 'CaughtUp') apply(item)
-    sql.run`REPLACE INTO progress VALUES (1, ${item.cursor})`
-    db.exec('COMMIT')
+try {
+  for await (const item of events({ after, logs: ['hsm', 'controller'], types })) {
+    if (item.type === 'Notice') console.error(item.message)
+    else if (item.type === 'Disconnected' || item.type === 'LogsUnavailable') {
+      const causes = item.type === 'Disconnected' ? [item] : item.logs
+      console.error(`The inventory is not up to date. ${causes.map(({ message }) => message).join(' ')}`)
+      if (!values.follow) process.exit(1)
+    } else {
+      // The result and its cursor are stored together, so a kill loses or repeats no event.
+      db.exec('BEGIN')
+      if (item.type !== 'CaughtUp') apply(item)
+      sql.run`REPLACE INTO progress VALUES (1, ${item.cursor})`
+      db.exec('COMMIT')
+    }
+    if (item.type !== 'CaughtUp') continue
+    if (!values.follow) break
+    console.log(`Up to date, with ${sql.get`SELECT count(*) AS count FROM keys`?.['count']?.toString()} keys`)
   }
-  if (item.type !== 'CaughtUp') continue
-  if (!values.follow) break
-  console.log(`Up to date, with ${sql.get`SELECT count(*) AS count FROM keys`?.['count']?.toString()} keys`)
+} catch (error) {
+  if (!(error instanceof EventsError)) throw error
+  console.error(error.message, error.code.startsWith('Cursor') ? `To do that, delete ${file}.` : '')
+  process.exit(1)
 }
 console.table(sql.all`SELECT * FROM keys`)

@@ -44,6 +44,15 @@ test('the views for people count the session keys of each user in a period, and 
   const page = await readFile(file('report.html'), 'utf8')
   t.true(page.includes('The changes leave out 24 actions on session keys'))
   const rows = (await readFile(file('report-actions.csv'), 'utf8')).split('\r\n')
+  const holders = (await readFile(file('report-holders.csv'), 'utf8'))
+    .trim()
+    .split('\r\n')
+    .slice(1)
+    .map((row) => row.split('","'))
+  t.deepEqual(
+    holders.filter((cells) => cells[12] === 'stored').map(([, , , , who, , why]) => `${who} ${why}`),
+    [`${users[0]?.username} owner`, 'admin admin'],
+  )
   const ofConsole = await withControl(data, (control) => control.call('actions', { fromMicros: from.getTime() * 1000 }))
   if (E.isLeft(ofConsole)) return t.fail(ofConsole.left.message)
   const { lines } = ofConsole.right.list as AllActions

@@ -6,7 +6,7 @@ export const OUTPUT_CASES: ReadonlyArray<OutputCase> = [
   {
     args: 'audit report --out a.html',
     options: ['audit report --out'],
-    files: ['a.html', 'a.csv', 'a-uses.csv', 'a-actions.csv'],
+    files: ['a.html', 'a.csv', 'a-uses.csv', 'a-actions.csv', 'a-holders.csv'],
   },
   { args: 'audit report --key k', options: [], files: ['audit-key-k.html', 'audit-key-k.csv'] },
   { args: 'audit key k --bundle b', options: ['audit key --bundle'], files: ['b'] },

@@ -76,7 +76,7 @@ export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify
 export { instanceClock } from './replay/instance-clock.ts'
 export { type Period, type RegionClock, regionClock, type TimeExpression } from './replay/when.ts'
 export { auditCsv } from './report/audit-csv.ts'
-export { actionsCsv, usesAmong } from './report/actions-csv.ts'
+export { actionsCsv, holdersAmong, usesAmong } from './report/actions-csv.ts'
 export {
   actionTable,
   countedText,

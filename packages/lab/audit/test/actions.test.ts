@@ -127,7 +127,7 @@ test('a label stays text in the report and in its CSV file', async (t) => {
     }
     const csv = [...actionsCsv(activity.actions.map((action) => namedAction(activity, action)))].at(-1) ?? ''
     return {
-      page: auditPage(period, { actions: 'a', records: 'b', uses: 'c' }),
+      page: auditPage(period, { actions: 'a', holders: 'a', records: 'b', uses: 'c' }),
       name: csv.slice(csv.indexOf(CLUSTER) + CLUSTER.length + 2, csv.lastIndexOf(',')),
     }
   }

@@ -17,6 +17,7 @@ import {
   contradictions,
   countOf,
   evidenceItems,
+  holdersAmong,
   keyHistory,
   keyPage,
   lackTexts,
@@ -56,6 +57,7 @@ const periodOutputs = (page: string) =>
     [csvBeside(page), 'records-csv'],
     [csvBeside(page, '-uses'), 'actions-csv'],
     [csvBeside(page, '-actions'), 'actions-csv'],
+    [csvBeside(page, '-holders'), 'actions-csv'],
     [page, 'audit-page'],
   ] as const
 
@@ -138,14 +140,22 @@ export const auditReport = async (
   const from = boundText(fromMicros, false, options.from !== undefined)
   const page = options.out ?? `audit-${from}-to-${boundText(toMicros, true, options.to !== undefined)}.html`
   const outputs = periodOutputs(page)
-  const [[csv], [usesCsv], [allCsv]] = outputs
+  const [[csv], [usesCsv], [allCsv], [holdersCsv]] = outputs
   const { actions } = activity
-  const uses = usesAmong(activity)
+  const [uses, access] = [usesAmong(activity), holdersAmong(period.right)]
   const written = await writeAll(outputs, [
     auditCsv(period.right),
     actionsCsv(uses),
     actionsCsv(actions, {}, activity.namesOf),
-    [auditPage(period.right, { records: basename(csv), uses: basename(usesCsv), actions: basename(allCsv) })],
+    actionsCsv([], { access }),
+    [
+      auditPage(period.right, {
+        records: basename(csv),
+        uses: basename(usesCsv),
+        actions: basename(allCsv),
+        holders: basename(holdersCsv),
+      }),
+    ],
   ])
   if (E.isLeft(written)) return written
   const [refusals, failures] = [countOf(actions, 'refusal'), countOf(actions, 'failure')]
@@ -159,6 +169,7 @@ export const auditReport = async (
   const text = [
     `Wrote ${page}: ${counts.join(', ')}`,
     `Wrote ${allCsv}: ${countText(actions.length, 'line')}`,
+    `Wrote ${holdersCsv}: ${countText(access.holders.length, 'period')} of access`,
     `Wrote ${csv}: ${countText(records, 'record')} of the HSMs`,
     `Wrote ${usesCsv}: ${countText(uses.length, 'record')} of KMS and PKCS#11`,
     ...clockNotes(activity),
@@ -175,6 +186,7 @@ export const auditReport = async (
     csv,
     usesCsv,
     actionsCsv: allCsv,
+    holdersCsv,
     records,
     refusals,
     failures,

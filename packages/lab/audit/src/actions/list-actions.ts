@@ -84,8 +84,7 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
   const concernsKms = key === undefined || key.kms !== undefined
   const coverages = [await visitAwsActions(), concernsHsms ? counted : FULL_COVERAGE]
   // CloudTrail marks its own wrong times.
-  const usesLog = (log: string): boolean =>
-    concernsHsms && (isUsesLog(log) || (log === 'controller' && key === undefined))
+  const usesLog = (log: string): boolean => concernsHsms && (isUsesLog(log) || log === 'controller')
   const clocks = await watchClocks(logs, index.moves, { bounds: [span.fromMicros, span.toMicros], usesLog })
   for (const { reference, atMicros } of actions) clocks.see(reference.slice(0, reference.indexOf('/')), atMicros)
   return {

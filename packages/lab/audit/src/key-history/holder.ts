@@ -1,7 +1,7 @@
 /** What a holder needs besides the password. */
 export type AccessConditions = Readonly<{
   needsMfa?: true
-  /** For an admin: the quorum for managing users. For a crypto user: the key's quorum for its use. */
+  /** For an admin: the quorum for managing users. For a crypto user: the key's quorum for signing. Other uses need none. */
   approvals?: number
   /** The user is locked, and only the sessions that were open before the lock still work. */
   needsOpenSession?: true

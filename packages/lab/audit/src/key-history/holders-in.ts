@@ -214,7 +214,12 @@ export const holdersIn = async (
   const hsmsOf = Map.groupBy(index.clusterOf.keys(), (hsmId) => index.clusterOf.get(hsmId) ?? '')
   const sources = { index, accounts, hsmsOf }
   const backups = await backupsIn(logs, index)
-  const lives = E.isLeft(backups) ? [] : backups.right.lives.filter((life) => overlaps(span, life))
+  // A fault can put the controller's clock ahead, but an HSM's log always has the correct time.
+  const redated = (life: BackupLife): BackupLife => ({
+    ...life,
+    fromMicros: Math.min(life.fromMicros, accounts.backups.get(life.backupId)?.atMicros ?? Infinity),
+  })
+  const lives = E.isLeft(backups) ? [] : backups.right.lives.map(redated).filter((life) => overlaps(span, life))
   const livesOf = Map.groupBy(lives, ({ clusterId }) => clusterId)
   const unread = lives.filter(({ contentId }) => !index.backedUp.has(contentId))
   const changes = Map.groupBy(

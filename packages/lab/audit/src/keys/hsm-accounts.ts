@@ -50,7 +50,7 @@ export interface HsmAccounts {
   /** Receives all facts of each HSM in order. `atMicros` is on the Region's clock. */
   readonly follow: (hsmId: string, fact: HsmFact, atMicros: number) => AccountChange | undefined
   readonly hsms: ReadonlyMap<string, AccountsOfHsm>
-  /** For each backup, an HSM and a time at which that HSM had the accounts of the backup. */
+  /** For each backup, the first HSM that had the accounts of the backup, and when. */
   readonly backups: ReadonlyMap<string, Readonly<{ hsmId: string; atMicros: number }>>
 }
 
@@ -113,7 +113,8 @@ export const hsmAccounts = (): HsmAccounts => {
     evolveHsm(hsm.state, fact)
     followLogins(hsm.logins, event)
     if (phase !== hsm.state.phase || quorum !== hsm.state.quorum) updatePolicy(hsm, atMicros)
-    if (event.type === 'BackupTaken' || event.type === 'BackupRestoreFinished')
+    const isOfBackup = event.type === 'BackupTaken' || event.type === 'BackupRestoreFinished'
+    if (isOfBackup && atMicros < (backups.get(event.backupId)?.atMicros ?? Infinity))
       backups.set(event.backupId, { hsmId, atMicros })
     if (event.type === 'HsmBooted' || event.type === 'HsmZeroized')
       for (const username of hsm.accounts.keys()) updateAccount(hsm, username, atMicros)

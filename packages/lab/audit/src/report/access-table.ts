@@ -12,7 +12,7 @@ const UNRECORDED: Access = { holders: [], unknown: ['The release that wrote this
 const placeText = ({ via, clusterId, backups }: Holder): string => {
   if (backups === undefined) return via === 'clone' ? `in the clone ${clusterId}` : ''
   const { count, firstId, lastId } = backups
-  return `in ${count === 1 ? firstId : `${countText(count, 'backup')} up to ${lastId}`}`
+  return `in ${count === 1 ? firstId : `${lastId} and ${countText(count - 1, 'earlier backup')}`}`
 }
 
 /** The reason for the access, with its place and its conditions. */
@@ -22,7 +22,10 @@ export const whyText = (holder: Holder): string => {
     REASONS[why],
     placeText(holder),
     needsMfa && 'with MFA',
-    approvals && `with the approval of ${countText(approvals, why === 'admin' ? 'admin' : 'user')}`,
+    approvals &&
+      (why === 'admin'
+        ? `with the approval of ${countText(approvals, 'admin')}`
+        : `signing needs ${countText(approvals, 'approval')}`),
     needsOpenSession && 'locked, but still logged in',
     onlyOn && `only on ${onlyOn.join(' ')}`,
   ]

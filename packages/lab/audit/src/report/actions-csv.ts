@@ -7,6 +7,7 @@ import type { HistoryDependant } from '../key-history/history.ts'
 import type { Access } from '../key-history/holder.ts'
 import { whyText } from './access-table.ts'
 import { csvHead, csvLine } from './csv.ts'
+import type { AuditPeriod } from './period.ts'
 
 const COLUMNS = [
   'time (UTC)',
@@ -69,6 +70,17 @@ export function* actionsCsv(
     yield csvLine(['', '', 'holder', '', '', '', 'unknown', 1, text, '', '', '', '', ''])
   for (const { kind, name, reference = '' } of dependants)
     yield csvLine(['', reference, 'dependant', '', '', '', kind, 1, name, '', '', '', '', ''])
+}
+
+/** The holders of all token keys in a report's period. */
+export const holdersAmong = ({ activity, holders }: Pick<AuditPeriod, 'activity' | 'holders'>): Access<NamedHolder> => {
+  const all = activity.keys.filter(({ hsm }) => hsm.some(({ record }) => record !== undefined)).map(holders.ofKey)
+  // A key and its unwrapped copy have the same holders.
+  const distinct = new Map(all.flatMap((each) => each.holders.map((holder) => [JSON.stringify(holder), holder])))
+  return {
+    holders: [...distinct.values()].map((holder) => ({ ...holder, keyNames: activity.namesOf(holder) })),
+    unknown: [...new Set(all.flatMap(({ unknown }) => unknown))],
+  }
 }
 
 /** The counts of uses and the calls to KMS keys. An HSM's key is named `CLUSTER/HANDLE`, and a call by its operation. */

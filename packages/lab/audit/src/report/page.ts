@@ -13,7 +13,7 @@ import { htmlTable, pageOf } from './markup.ts'
 import type { AuditPeriod } from './period.ts'
 
 /** The names of the CSV files beside the page. */
-export type CsvNames = Readonly<Record<'actions' | 'records' | 'uses', string>>
+export type CsvNames = Readonly<Record<'actions' | 'holders' | 'records' | 'uses', string>>
 
 const figure = (value: number, name: string): Markup =>
   html`<div><b>${value.toLocaleString('en')}</b><span>${name}${value === 1 ? '' : 's'}</span></div>`
@@ -86,10 +86,9 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
     <section class="evidence">
       <h2>Evidence</h2>
       <p>
-        ${link(csv.actions)} has every action, ${link(csv.records)} every record of the HSMs, and ${link(csv.uses)} the
-        uses of keys and the calls to KMS. On request, the operator can prove any record by its reference (<code
-          >hsmlab audit prove</code
-        >).
+        ${link(csv.actions)} has every action, ${link(csv.holders)} who could use each key, ${link(csv.records)} every
+        record of the HSMs, and ${link(csv.uses)} the uses of keys and the calls to KMS. On request, the operator can
+        prove any record by its reference (<code>hsmlab audit prove</code>).
       </p>
       ${logsTable(period)}
     </section>

@@ -29,6 +29,7 @@ import {
   type Script,
   share,
   step,
+  type Step,
   timeOf,
   use,
   user,
@@ -86,12 +87,19 @@ test('a backup keeps the holders that it had until its last copy is deleted', as
   const script = [...PAY, ...SHARE, ...backUp(), ...UNSHARE, ...backUp('backup-bbbbbbbbbbb'), destroy(1)]
   const copying = { backupId: copy, sourceBackup: BACKUP, destinationRegion: 'eu-west-1', tags: [] }
   const [first, second] = [BACKUP, copy].map((backupId) => control('BackupDeleted', { backupId }))
-  t.deepEqual(await rowsOf('bob', [...script, first!]), ['4 9 share', `7 13 share, in ${BACKUP}`])
+  t.deepEqual(await rowsOf('bob', [...script, first!]), ['4 9 share', `6 13 share, in ${BACKUP}`])
   t.is(
     (await rowsOf('bob', [...script, control('BackupCopyStarted', copying), first!, second!]))?.[1],
-    `7 15 share, in 2 backups up to ${copy}`,
+    `6 15 share, in ${copy} and 1 earlier backup`,
   )
   t.deepEqual(await rowsOf('bob', [...script, first!], { from: timeOf(13) }), [])
+})
+
+test("a backup has its holders from the HSM's record on, although the controller's clock is ahead", async (t) => {
+  const [taken, recorded] = backUp() as [Step, Step]
+  const misdated = { ...recorded, payloadAt: (at: number) => recorded.payloadAt(at + 3600e6) }
+  const script = [...PAY, ...SHARE, taken, misdated, ...UNSHARE, ...WAIT]
+  t.deepEqual(await rowsOf('bob', script, { from: timeOf(12), to: timeOf(14) }), [`6 now share, in ${BACKUP}`])
 })
 
 test('a clone has its own holders, and keeps its source until it is deleted', async (t) => {
@@ -100,10 +108,10 @@ test('a clone has its own holders, and keeps its source until it is deleted', as
   const script = [...creation, hsm('HsmProvisioned', { ...provisioned(NEW, 3), clusterId: CLONE }, NEW), ...filling]
   t.deepEqual(await rowsOf('mallory', script), [`13 now admin (can set a holder's password), in the clone ${CLONE}`])
   const deleted = [...creation, control('BackupDeleted', { backupId: BACKUP })]
-  t.is((await rowsOf('user1', deleted))?.[1], `5 now owner, in ${BACKUP}`)
+  t.is((await rowsOf('user1', deleted))?.[1], `4 now owner, in ${BACKUP}`)
   t.is(
     (await rowsOf('user1', [...deleted, control('ClusterDeleted', { clusterId: CLONE })]))?.[1],
-    `5 8 owner, in ${BACKUP}`,
+    `4 8 owner, in ${BACKUP}`,
   )
 })
 
@@ -111,7 +119,7 @@ test("a key's quorum is a condition for its users", async (t) => {
   const key = record(1, 'pay')
   const guarded = { ...key, fixed: { ...key.fixed, quorum: { manage: 3, use: 2 } } }
   t.deepEqual(await rowsOf('user1', onBoth('KeyGenerated', { record: guarded })), [
-    '0 now owner, with the approval of 2 users',
+    '0 now owner, signing needs 2 approvals',
   ])
 })
 

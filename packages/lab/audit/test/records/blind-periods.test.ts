@@ -134,7 +134,7 @@ test('the report lists faults, outages and gaps in order, with only the times th
     ],
   )
   const pageOf = (more: Partial<AuditPeriod>) =>
-    auditPage({ ...period, ...more }, { actions: '', records: '', uses: '' })
+    auditPage({ ...period, ...more }, { actions: '', holders: '', records: '', uses: '' })
   t.regex(pageOf({}), /evidence is INCOMPLETE\.\s+This report may lack outages/)
   t.regex(pageOf(span(1, 15)), /The logs are intact/)
   t.regex(pageOf({ faultHistory: E.left(DAMAGE) }), /INCOMPLETE: Faults and outages are unknown/)

@@ -196,7 +196,9 @@ test('the report has the records of its period, and calls the logs intact only i
     { logs: [...period.logs, { name: SECOND, findings: [], published: E.left(DAMAGE) }] },
   ])
     t.is(
-      auditPage({ ...period, ...defect }, { actions: '', records: '', uses: '' }).includes('The logs are intact.'),
+      auditPage({ ...period, ...defect }, { actions: '', holders: '', records: '', uses: '' }).includes(
+        'The logs are intact.',
+      ),
       defect === undefined,
     )
 })
