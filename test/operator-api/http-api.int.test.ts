@@ -107,6 +107,10 @@ test.serial('the description is valid OpenAPI, and every operation conforms to i
     omitted: { lines: 0 },
   })
   t.like(await call('listFindings'), { omitted: { findings: 0 } })
+  t.like(await call('listEvents', undefined, '', `?key=${KeyId}&limit=1`), {
+    events: [{ type: 'KeyCreated' }],
+    hasMore: true,
+  })
   await call('checkpoint')
   await call('injectFault', { fault: 'kill-az', zone: 'us-east-1b' })
   t.like(await call('takeMissedFaults'), { faults: [{ text: 'kill-az us-east-1b' }], isFailure: false })
