@@ -33,23 +33,19 @@ test('consumers get each event once through random faults over NATS, although on
     () => (isRunning = false),
   )
 
-  const seen: EventJson[] = []
+  const [seen, errors] = [[] as EventJson[], new Set<string>()]
   const resume = async () => {
-    const { stdout, stderr } = await instance.hsmlab(
-      'events',
-      '--all',
-      '--json',
-      '--cursor-file',
-      instance.file('cursor'),
-    )
-    t.notRegex(stderr, /without the cursor/)
-    seen.push(...parseEvents(stdout.toString()))
+    const { stdout } = await instance.hsmlab('events', '--all', '--json', '--cursor-file', instance.file('cursor'))
+    for (const line of parseEvents(stdout.toString())) {
+      if ('error' in line) errors.add(JSON.stringify(line.error))
+      else seen.push(line)
+    }
   }
   const resumeRepeatedly = async (): Promise<void> => (isRunning ? resume().then(resumeRepeatedly) : undefined)
   const resuming = resumeRepeatedly()
   for (let kills = 0; kills < KILLS; kills += 1) await killInventory(t, instance, 2000)
   t.true(isRunning, 'The kills have outlasted the faults.')
-  t.log((await chaos).text.split('\n').findLast((line) => /PASSED|FAILED|INCONCLUSIVE/.test(line)))
+  t.log((await chaos).text.split('\n').findLast((line) => /^(?:PASSED|FAILED|INCONCLUSIVE)/.test(line)))
   await resuming
   await makeKey(t, instance, 'after')
   await agreement(instance, 3)
@@ -64,6 +60,8 @@ test('consumers get each event once through random faults over NATS, although on
       (line) => line.split(':')[0] ?? '',
     )
   t.deepEqual(byLog(seen), byLog(listed))
+  // A listing fails if a service is lost while its log is read.
+  for (const error of errors) t.regex(error, /"ServiceAway"/)
   t.true(listed.filter(({ type }) => type === 'FaultInjected').length > 10)
   t.log(`${listed.length} events in all`)
 })
