@@ -45,7 +45,7 @@ test('consumers get each event once through random faults over NATS, although on
   const resuming = resumeRepeatedly()
   for (let kills = 0; kills < KILLS; kills += 1) await killInventory(t, instance, 2000)
   t.true(isRunning, 'The kills have outlasted the faults.')
-  t.log((await chaos).text.split('\n').findLast((line) => /^(?:PASSED|FAILED|INCONCLUSIVE)/.test(line)))
+  t.log(`The scenario has exited with ${(await chaos).status}`)
   await resuming
   await makeKey(t, instance, 'after')
   await agreement(instance, 3)
