@@ -126,7 +126,7 @@ for (const [title, script, expected] of [
   [
     'a refused login does not change the actor',
     [...onBoth('LoginRefused', WRONG_PASSWORD), KEY],
-    ['refusal: eve login', 'change: user1 generated'],
+    ['refusal: - login', 'change: user1 generated'],
   ],
   [
     'commands about different users stay apart',
