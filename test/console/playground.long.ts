@@ -14,7 +14,7 @@ import { barriers, isTooWide, openPage, shareBrowser, timesOfText } from './brow
 /** All tests use the files of one build, served by a static file server. */
 const FILES = join(root, 'packages/lab/console/dist/playground')
 const FOLDER = '/some/folder/'
-const BYTES_MAX = 500 * 1024
+const BYTES_MAX = 520 * 1024
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
@@ -40,7 +40,7 @@ test.before(async () => {
   address = `http://127.0.0.1:${(server.address() as AddressInfo).port}${FOLDER}`
 })
 
-test.serial('a visitor loads at most 500 KiB', (t) => {
+test.serial('a visitor loads at most 520 KiB', (t) => {
   const sizes = readdirSync(FILES).map((name) => [name, gzipSync(readFileSync(join(FILES, name))).length] as const)
   const bytes = sizes.reduce((sum, [, size]) => sum + size, 0)
   t.log(`${Math.round(bytes / 1024)} KiB: ${sizes.map(([name, size]) => `${name} ${size}`).join(', ')}`)

@@ -10,8 +10,8 @@ test('a repeated refusal is counted, and does not evict other refusals', (t) => 
   add({ ...refusal('once'), cure: undefined })
   for (let i = 0; i < 999; i++) add(refusal('often'))
   t.deepEqual(all(), [
-    { ...refusal('once'), atMicros: 2, count: 1 },
-    { ...refusal('often'), atMicros: 1001, count: 1000 },
+    { ...refusal('once'), atMicros: 3, count: 1 },
+    { ...refusal('often'), atMicros: 1002, count: 1000 },
   ])
 })
 

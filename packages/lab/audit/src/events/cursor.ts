@@ -12,7 +12,7 @@ import type { LogName, Problem } from '@hsmlab/operator-api'
 
 /**
  * The last of `length` records, of whose events the first `taken` were read. `counted` is the number of audit records or AWS calls before
- * that record, from which the references continue.
+ * that record, from which the references continue. It is 0 if the listing has not read the log's start, and its HSM could not tell.
  */
 export type Mark = Readonly<{ length: number; checksum: number; counted: number; taken: number }>
 
@@ -40,7 +40,9 @@ export type MovingCursor = { origin: number; resets?: number } & Readonly<{
 }>
 
 export const movingCursor = (start: Cursor): MovingCursor => {
-  const [marks, texts, moved] = [new Map(start.marks), new Map<LogName, string>(), new Set(start.marks.keys())]
+  const [marks, moved] = [new Map(start.marks), new Set(start.marks.keys())]
+  /** Sorted by log, so that one place has one text. */
+  let texts = new Map<LogName, string>()
   const cursor: MovingCursor = {
     ...start,
     marks,
@@ -50,6 +52,8 @@ export const movingCursor = (start: Cursor): MovingCursor => {
       moved.add(log)
     },
     text: () => {
+      if (moved.values().some((log) => !texts.has(log)))
+        texts = new Map([...marks.keys()].sort().map((log) => [log, texts.get(log) ?? '']))
       for (const log of moved) {
         const mark = marks.get(log)
         if (mark === undefined) texts.delete(log)

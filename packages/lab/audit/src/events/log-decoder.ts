@@ -51,12 +51,13 @@ export const hasMachineTime = (log: LogName): boolean => isOfHsms(log) || isUses
 const hsmDecoder = (log: LogName, start?: HsmStart): LogDecoder => {
   const follower = hsmFollower(log, start)
   let { zone, labels } = start ?? {}
-  let changes = 0
+  let [changes, isCounting] = [0, start?.cursor !== undefined]
   return (index, payload) => {
     const fact = decodeHsmFact(payload)
     if (E.isLeft(fact)) return undefined
     const { at, event } = fact.right
-    const counted = follower.sequence()
+    isCounting ||= index === 0
+    const counted = isCounting ? follower.sequence() : 0
     const { by, sightings, reference: audited } = follower.follow(fact.right)
     if (event.type === 'HsmProvisioned') zone = event.availabilityZone
     const reference = isUnauditedChange(event) ? referenceTo(changesLogOf(log), changes++) : audited

@@ -16,7 +16,7 @@ import { setsName } from './key-names.ts'
 import { logDecoder, type LogEntry } from './log-decoder.ts'
 import type { LogTail } from './log-tail.ts'
 
-/** An event that is not `isNew` is passed on only for its names, or to tell how far the log was read. One before the cursor has no `mark`. */
+/** An event that is not `isNew` is passed on only for its names, and to move the cursor. One before the cursor has no `mark`. */
 export type LogItem = Readonly<{ entry: LogEntry; isNew: boolean; mark: Mark | undefined }>
 
 export interface LogReader {
@@ -39,7 +39,6 @@ export const logReader = (log: LogName, { isSelected, onReset, tail, after }: Lo
   const first = tail?.from ?? 0
   let [decode, length, selectedCount, lastChecksum] = [logDecoder(log, tail), first, 0, 0]
   let batch: Array<LogItem | (() => ReadonlyArray<LogItem>)> = []
-  let skipped: LogItem | undefined
 
   const isNewRecord = (payload: Uint8Array): boolean => {
     if (onReset === undefined) return true
@@ -55,8 +54,7 @@ export const logReader = (log: LogName, { isSelected, onReset, tail, after }: Lo
     if (decoded === undefined) return false
     const own = (length += 1)
     lastChecksum = checksum
-    const isWanted = typeof decoded === 'function' || isSelected(decoded)
-    const isNew = isWanted && isNewRecord(payload)
+    const isNew = (typeof decoded === 'function' || isSelected(decoded)) && isNewRecord(payload)
     const itemOf = (entry: LogEntry, index: number): LogItem =>
       after !== undefined && (own < after.length || (own === after.length && index < after.taken))
         ? { entry, isNew: false, mark: undefined }
@@ -65,12 +63,8 @@ export const logReader = (log: LogName, { isSelected, onReset, tail, after }: Lo
             isNew: isNew && isSelected(entry),
             mark: { length: own, checksum, counted: entry.counted ?? 0, taken: index + 1 },
           }
-    skipped = undefined
     if (typeof decoded === 'function') batch.push(() => decoded().map(itemOf))
-    // The first record of a tail gives the log its mark.
-    else if ((isWanted && own > (after?.length ?? 0)) || own === first + 1 || setsName(decoded))
-      batch.push(itemOf(decoded, 0))
-    else skipped = itemOf(decoded, 0)
+    else if (own > (after?.length ?? 0) || setsName(decoded)) batch.push(itemOf(decoded, 0))
     return true
   }
 
@@ -101,8 +95,8 @@ export const logReader = (log: LogName, { isSelected, onReset, tail, after }: Lo
     length: () => length,
     read,
     *take() {
-      const items = skipped === undefined ? batch : [...batch, skipped]
-      ;[batch, skipped] = [[], undefined]
+      const items = batch
+      batch = []
       for (const item of items) {
         if (typeof item === 'function') yield* item()
         else yield item

@@ -47,6 +47,7 @@ export const resumedTail = async (
     from,
   ))
   const clusterId = clusters.get(hsmId)
+  const hasStart = from === 0 || (clusterId !== undefined && counted > 0)
 
   return (context) => {
     // The HSM may answer for a later position. That answer holds for the keys that have not changed in between.
@@ -60,7 +61,7 @@ export const resumedTail = async (
       start: {
         clusterId: clusterId ?? '',
         zone: zones.get(hsmId),
-        cursor: { hsmId, sequence: counted, rebootCounter: 0 },
+        ...(counted > 0 && { cursor: { hsmId, sequence: counted, rebootCounter: 0 } }),
         held: new Map(records.map((record) => [record.handle, record])),
         users: new Map(logins?.users),
         ownSessions: new Set(logins?.ownSessions),
@@ -68,7 +69,7 @@ export const resumedTail = async (
       isExact: ({ position, keys }) => {
         const { session, handle, isUnknown = true } = dependencies.get(position) ?? {}
         const isKeyKnown = handle === undefined || isAnswered(handle) || isYoungerThan(firstMicros, handle, keys)
-        return clusterId !== undefined && !isUnknown && isKeyKnown && (session === undefined || logins !== undefined)
+        return hasStart && !isUnknown && isKeyKnown && (session === undefined || logins !== undefined)
       },
     }
   }

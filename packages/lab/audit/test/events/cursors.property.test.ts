@@ -52,6 +52,7 @@ test('the listing after the cursor of any event equals the rest of the whole lis
         const rest = await list(logs(), filter, whole.cursors[at])
         right(rest.result)
         t.deepEqual(rest.events, whole.events.slice(at + 1))
+        t.deepEqual(rest.cursors, whole.cursors.slice(at + 1))
         if (rest.events.length > 0 && model.reads < wholeReads / 2) shortReads += 1
         t.deepEqual((await list(logs(), filter, rest.end)).events, [])
       },

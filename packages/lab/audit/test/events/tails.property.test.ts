@@ -2,6 +2,7 @@ import { fc } from '@fast-check/ava'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { auditOf, blankHsm, decodeHsmFact, evolveHsm, firstAuditCursor, followLogins } from '@hsmlab/domain/hsm'
+import { parseCursor } from '../../src/events/cursor.ts'
 import { listEventsIn } from '../../src/events/list-events.ts'
 import type { EventFilter } from '../../src/events/selection.ts'
 import type { Logs, LogSource } from '../../src/logs/log-source.ts'
@@ -61,12 +62,13 @@ const runningLogs = (script: S.Script, stopped?: string) => {
   return { logs: { isRunning: true, sources }, counts }
 }
 
-/** `isUnique` and `cursor` depend on the records that were read. */
+/** `isUnique` depends on the records that were read, and so does a cursor's count for an HSM that is off. */
 const listed = async (logs: Logs, filter: EventFilter, firstTail: number) => {
   const { events, output } = collector()
   right(await listEventsIn(logs, filter, output, firstTail))
-  return events.map(({ description: { text, data }, keys, cursor: _cursor, ...rest }) => ({
+  return events.map(({ description: { text, data }, keys, cursor, ...rest }) => ({
     ...rest,
+    lengths: [...right(parseCursor(cursor)).marks].map(([log, { length }]) => [log, length]),
     text,
     data,
     keys: keys.map(({ id, names }) => ({ id, names })),
@@ -107,6 +109,24 @@ test('a listing from the end equals the end of the whole listing, and reads no m
     { numRuns: 100 },
   )
   t.true(shortReads > 5, `${shortReads} listings have read only the end`)
+})
+
+test('the cursor of a listing from the end continues with the right references, although an HSM was off', async (t) => {
+  const script = [
+    ...envelopes(300),
+    ...Array.from({ length: 300 }, () => S.hsm('LoginSucceeded', S.user('bob'), SECOND)),
+    S.generate(900, 'last'),
+  ]
+  const { events, output } = collector()
+  right(await listEventsIn(runningLogs(script, SECOND).logs, { last: 1 }, output, FIRST_TAIL))
+  const later = runningLogs([
+    ...script,
+    S.hsm('ChannelOpened', { session: 5 }, SECOND),
+    S.hsm('UserCreated', { ...S.user('eve'), session: 5 }, SECOND),
+  ]).logs
+  const after = right(parseCursor(events[0]?.cursor ?? ''))
+  t.is(after.marks.get(SECOND)?.counted, 0)
+  t.deepEqual(await listed(later, { after }, Infinity), (await listed(later, {}, Infinity)).slice(-1))
 })
 
 const envelopes = (count: number): S.Script => [
