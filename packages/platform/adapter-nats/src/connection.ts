@@ -95,15 +95,20 @@ const refusedBy = async (options: NatsBusOptions, cause: unknown): Promise<NatsS
   return refusal && { _tag: 'NatsRefused', servers: last, refusal }
 }
 
+const CUT_OFFS_MAX = 20
+
 /** Retries until a server is reachable, because services start in any order. */
 const dial = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, NatsConnection>> => {
   const deadline = performance.now() + (options.connectWithinMillis ?? CONNECT_WITHIN_MILLIS)
   const { servers } = options
-  for (;;) {
+  for (let cutOffs = 0; ;) {
     try {
       return E.right(await connect(clientOptions(options)))
     } catch (cause) {
       const isCutOff = ['EPIPE', 'ECONNRESET'].includes(String(member(cause, 'code')))
+      // A server closes the connection after its error. If a write fails before the client has read that error, it dials again at once.
+      if (isCutOff && (cutOffs += 1) <= CUT_OFFS_MAX) continue
+      cutOffs = 0
       const refusal = findLimit((isCutOff ? await readGreetingError(servers.at(-1) ?? '') : undefined) ?? cause)
       const limited = refusal && ({ _tag: 'NatsLimitReached', server: servers.join(', '), refusal } as const)
       // Another service may hold the last connection only for a moment.
