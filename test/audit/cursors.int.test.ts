@@ -107,7 +107,7 @@ test('a cursor of another instance or from before a reset is refused, and a file
 
   const notes = instance.file('notes.txt')
   await writeFile(notes, 'my notes\n')
-  await refused(t, instance, ['--cursor-file', notes], /notes.txt: This is not a cursor/)
+  await refused(t, instance, ['--cursor-file', notes], /notes.txt exists, and is not a cursor file/)
   t.is(await readFile(notes, 'utf8'), 'my notes\n')
   await refused(t, instance, ['--cursor-file', instance.file('no/folder')], /Cannot write/)
   await writeFile(notes, `\ufeff${await cursorOf(instance)}\r\n`, 'utf16le')

@@ -13,6 +13,7 @@ export const OUTPUT_CASES: ReadonlyArray<OutputCase> = [
   { args: 'audit findings --sarif s', options: ['audit findings --sarif'], files: ['s'] },
   { args: 'audit inventory --cyclonedx c', options: ['audit inventory --cyclonedx'], files: ['c'] },
   { args: 'audit checkpoint --out .', options: ['audit checkpoint --out'], files: ['keys'] },
+  { args: 'events --cursor-file c', options: ['events --cursor-file'], files: ['c'] },
   { args: 'save state', options: ['save FILE'], files: ['state'] },
   {
     args: 'chaos run ../random.yaml --fresh --html h --json-report j --junit x',

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { namedPath, readNamedFile, writeOutput } from '@hsmlab/adapter-node/local'
+import { checkOutputs, namedPath, readNamedFile, writeOutput } from '@hsmlab/adapter-node/local'
 import { type Cursor, looksLikeCursor, parseCursor, START } from '@hsmlab/audit'
 import type { AsyncResult, Problem } from '@hsmlab/operator-api'
 
@@ -14,6 +14,8 @@ export const cursorOf = async ({
   cursorFile,
   from = '',
 }: CursorOptions): AsyncResult<Cursor | undefined> => {
+  const checked = await checkOutputs(cursorFile === undefined ? [] : [[cursorFile, 'cursor']])
+  if (E.isLeft(checked)) return E.left(fileProblem(checked.left))
   const saved =
     cursorFile !== undefined && existsSync(namedPath(cursorFile))
       ? await readNamedFile(cursorFile, undefined, { mayBeEmpty: true })
