@@ -116,6 +116,30 @@ test('an unreachable log is named in each page, ends a wait, and its events foll
   t.deepEqual([back.events.map(({ type }) => type), back.unavailable], [['KeyInserted'], []])
 })
 
+test('a damaged log is unavailable until its HSM has left, and is then only a note', async (t) => {
+  const { model, page, write } = served(keys(1))
+  model.damaged.add(SECOND)
+  const damaged = await page()
+  t.like(damaged, { unavailable: [{ log: SECOND, code: 'LogDamaged' }] })
+  t.notRegex(damaged.notes.join(), /INCOMPLETE/)
+  write([...keys(1), S.control('HsmDeleted', { hsmId: SECOND })])
+  const departed = await page({ after: damaged.cursor })
+  t.deepEqual(departed.unavailable, [])
+  t.regex(departed.notes.join(), /INCOMPLETE: Events of hsm-b+, which has left/)
+})
+
+test('a resumed reader repeats no event when a later one needs the whole logs', async (t) => {
+  const { cursor } = await served(keys(2)).page()
+  const { page, write } = served(keys(3))
+  const first = await page({ after: cursor })
+  write([...keys(3), S.hsm('HsmZeroized', {})])
+  const second = await page({ after: first.cursor })
+  t.deepEqual(
+    [first, second].map(({ events }) => events.map(({ type }) => type)),
+    [['KeyGenerated', 'KeyInserted'], ['HsmZeroized']],
+  )
+})
+
 test('a reset refuses a cursor whose next events the reader still has, and a request that waits', async (t) => {
   const { model, feed, page, all } = served(keys(50))
   const first = await page({ limit: 2 })

@@ -4,7 +4,7 @@ import type { ConnectedInstance } from '../../src/events/follow-events.ts'
 import type { Logs, LogSource } from '../../src/logs/log-source.ts'
 import { absentLog, serviceAway } from '../../src/logs/out-of-reach.ts'
 import { memoryLog } from './memory-logs.ts'
-import { right } from './results.ts'
+import { DAMAGE, right } from './results.ts'
 import * as S from './script.ts'
 
 /** The answer of an HSM that remembers nothing from before its last start. It folds the log, unlike the real one. */
@@ -27,13 +27,14 @@ export const growingInstance = (script: S.Script) => {
   const model = {
     payloads: new Map(S.payloadsOf(script)),
     away: new Set<string>(),
+    damaged: new Set<string>(),
     isStopped: false,
     resets: 0,
     reads: 0,
   }
   const sourceOf = ([log, payloads]: readonly [string, ReadonlyArray<Uint8Array>]): LogSource => {
     if (model.away.has(log)) return absentLog(log, serviceAway)
-    const source = memoryLog(log, payloads)
+    const source = memoryLog(log, payloads, model.damaged.has(log) ? { broken: DAMAGE } : {})
     const read: LogSource['read'] = (length, visit, from, pace) =>
       source.read(length, (...record) => (model.reads += 1) > 0 && visit(...record), from, pace)
     return model.isStopped
