@@ -137,6 +137,7 @@ const finders = {
   /** The JCE provider. Building it needs a JDK. */
   'cloudhsm-jce.jar': jceProvider,
   jest: inRunners('jest/bin/jest.js'),
+  jose: inTools('examples/node_modules/jose'),
   junit5: () => ['/usr/share/java/junit-platform-console.jar'].find((file) => existsSync(file)),
   keytool: () => onPath('keytool'),
   /** The folder of the packages early-kms, nock and msw. */
