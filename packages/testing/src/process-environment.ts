@@ -1,5 +1,6 @@
 /** The variables that steer the clients of this process, and its children, to a cluster. The protection is in `guard/`. */
 
+import { runInThisContext } from 'node:vm'
 import type { Environment } from '@hsmlab/adapter-node/local'
 
 /** An empty value unsets the variable. */
@@ -10,9 +11,15 @@ const MARKER = 'HSMLAB_DATA'
 
 let applied: Readonly<{ changes: Changes; before: Environment }> | undefined
 
+/** The OpenSSL provider reads these from the real environment, of which jest gives a test only a copy. */
+const READ_BY_PROVIDER = new Set(['HSMLAB_DATA', 'HSMLAB_PKCS11_SOCKET'])
+
 const setVariable = (name: string, value: string | undefined): void => {
-  if (value === undefined) Reflect.deleteProperty(process.env, name)
-  else process.env[name] = value
+  const real = READ_BY_PROVIDER.has(name) ? [runInThisContext('process.env') as NodeJS.ProcessEnv] : []
+  for (const env of [process.env, ...real]) {
+    if (value === undefined) Reflect.deleteProperty(env, name)
+    else env[name] = value
+  }
 }
 
 /** The environment with the user's own AWS settings, also while those of a cluster are applied. */

@@ -64,6 +64,7 @@ static pkey_t *parse(const provider_t *provider, const unsigned char *der, size_
   long length = enter(&at, end, OCTET_STRING);
   if (length < 0 || !reference_read(at, (size_t)length, &reference)) return NULL;
   at += length;
+  follow_data_folder();
   pkey_t *key = key_new(provider);
   if (key == NULL) return NULL;
   key->public = libcrypto.d2i_PUBKEY_ex(NULL, &at, end - at, provider->software, NULL);

@@ -34,6 +34,9 @@ bool accepts_version(const provider_t *provider);
 bool may_load(const provider_t *provider);
 bool is_active(const provider_t *provider);
 
+/* Called when the provider or a key file is loaded. */
+void follow_data_folder(void);
+
 /* Rejects key generation. */
 void *no_generation(void *provider);
 
