@@ -19,7 +19,7 @@ const retry = async <T,>(call: () => Promise<T>): Promise<T> => {
       if (attempt > 1) retried++
       return result
     } catch (error) {
-      if (!(error instanceof HsmError && error.code === 'CKR_DEVICE_ERROR') || attempt === ATTEMPTS) throw error
+      if (!(error instanceof HsmError && error.lost === 'call') || attempt === ATTEMPTS) throw error
       await sleep(25 * 2 ** attempt * (0.5 + Math.random()))
     }
   }

@@ -54,10 +54,10 @@ test.serial('a strict cluster refuses a program whose configured HSM was replace
   const { eniIp = '', hsmId = '' } = (await hsmsOf(instance))[0] ?? {}
   await instance.configure('configure-pkcs11', '-a', eniIp)
   await succeeds(t, instance, 'chaos', 'replace-hsm', hsmId)
-  await t.throwsAsync(connect({ ...USER, socket: join(instance.data, 'pkcs11.sock') }), {
-    code: 'CKR_GENERAL_ERROR',
+  const error = await t.throwsAsync(connect({ ...USER, socket: join(instance.data, 'pkcs11.sock') }), {
     message: /has a configured address/,
   })
+  t.like(error, { code: 'CKR_GENERAL_ERROR', lost: 'connection' })
 })
 
 test.serial('over the network, the client checks the CA and presents its certificate', async (t) => {
@@ -69,8 +69,8 @@ test.serial('over the network, the client checks the CA and presents its certifi
   await issue(t, instance, 'own', 'root')
   const options = { ...USER, address, ca: join(data, 'customerCA.crt') }
   const works = async (more: object) => t.deepEqual(await (await connect({ ...options, ...more })).findKeys('x'), [])
-  const fails = (more: object, message: RegExp) =>
-    t.throwsAsync(connect({ ...options, ...more }), { name: 'HsmError', message })
+  const fails = async (more: object, message: RegExp, lost?: string) =>
+    t.like(await t.throwsAsync(connect({ ...options, ...more }), { name: 'HsmError', message }), { lost })
   await works({})
   await works({ address: `${address}:2223`, ca: await readFile(options.ca) })
   await fails({ ca: file('root.crt') }, /does not chain to the CA/)
@@ -79,7 +79,7 @@ test.serial('over the network, the client checks the CA and presents its certifi
 
   for (const command of ['register-trust-anchor --path root.crt', 'set-enforcement --level cluster'])
     t.is((await runAsAdmin(instance, { certificate: 'own' }, `cluster mtls ${command}`)).status, 0)
-  await fails({}, /client certificate.*options cert and key/)
+  await fails({}, /client certificate.*options cert and key/, 'connection')
   await works({ cert: file('own.crt'), key: await readFile(file('own.key'), 'utf8') })
   for (const listener of [address, undefined]) {
     t.is(await signWith(instance, await environmentWith(instance, { listener, certificate: 'own' })), 'signed')
@@ -94,11 +94,13 @@ test.serial('a paused, killed or stopped proxy gives a clear error', async (t) =
   instance.process.kill('SIGSTOP')
   t.teardown(() => void instance.process.kill('SIGCONT'))
   const open = t.throwsAsync(hsm.findKeys('a'), { code: 'CKR_DEVICE_ERROR', message: /has ended.*call connect again/ })
-  await t.throwsAsync(connect({ ...options, timeout: 200 }), { code: 'CKR_DEVICE_ERROR', message: /may be paused/ })
+  const lostConnection = { code: 'CKR_DEVICE_ERROR', lost: 'connection' }
+  t.like(await t.throwsAsync(connect({ ...options, timeout: 200 }), { message: /may be paused/ }), lostConnection)
   await closed.close()
   await instance.kill()
-  await open
-  await t.throwsAsync(connect(options), { code: 'CKR_DEVICE_ERROR', message: /nothing listens there/ })
+  t.like(await open, lostConnection)
+  t.like(await t.throwsAsync(hsm.findKeys('a')), lostConnection)
+  t.like(await t.throwsAsync(connect(options), { message: /nothing listens there/ }), lostConnection)
   t.regex(await signWith(instance, { HSMLAB_DATA: instance.data }), /hsmlab is not running on .* hsmlab up/)
 })
 

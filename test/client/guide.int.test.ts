@@ -1,7 +1,8 @@
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { NODE, NPM } from '@hsmlab/ports/programs'
 import { historyOf } from '../support/audit/key-history.ts'
+import { succeeds } from '../support/cluster.ts'
 import { startInstance, upOnWarmHost } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
@@ -20,17 +21,16 @@ test.serial('npm run example exits with a total that equals the count of the aud
 
 /** Signs four times at once for each chunk of its input. */
 const SIGNER = `import { verify } from 'node:crypto'
-import { withHsm } from './with-hsm.mjs'
-const keyOn = async (hsm) => (await hsm.findKeys('orders', { type: 'private' }))[0]
-const publicKey = await withHsm(async (hsm) => hsm.getPublicKey(await keyOn(hsm)))
+import { withKey } from './with-key.mjs'
+const publicKey = await withKey('orders', (hsm, key) => hsm.getPublicKey(key))
 const clients = new Set()
 console.log('ready')
 for await (const message of process.stdin) {
-  const sign = (hsm) => {
+  const sign = (hsm, key) => {
     clients.add(hsm)
-    return keyOn(hsm).then((key) => hsm.sign(key, 'ECDSA-SHA256', message)).catch((error) => { console.log(error.code); throw error })
+    return hsm.sign(key, 'ECDSA-SHA256', message).catch((error) => { console.log('lost', error.lost); throw error })
   }
-  const signatures = await Promise.all([1, 2, 3, 4].map(() => withHsm(sign)))
+  const signatures = await Promise.all([1, 2, 3, 4].map(() => withKey('orders', sign)))
   console.log(signatures.filter((each) => verify('sha256', message, publicKey, each)).length, 'valid,', clients.size, 'clients')
 }`
 
@@ -45,9 +45,44 @@ test.serial("after kill -9 of hsmlab, the guide's helper repeats concurrent call
 
   await instance.kill()
   signer.stdin.write('order')
-  await prints(/CKR_DEVICE_ERROR/)
+  await prints(/lost connection/)
   const [output] = await Promise.all([prints(/clients\n/), upOnWarmHost(t, instance)])
   t.regex(output, /^4 valid, 2 clients$/m)
+})
+
+test.serial(
+  "the guide's helper connects again once after a lost login, and not after a lost call or key",
+  async (t) => {
+    const instance = await startInstance(t)
+    const type = await guideProject(instance)
+    await type('node first.mjs')
+    await writeFile(instance.file('signer.mjs'), SIGNER)
+    const signer = launch(NODE, [instance.file('signer.mjs')], { env: instance.env })
+    const prints = outputOf(t, signer)
+    await prints(/ready/)
+    for (const [lost, clients, ...fault] of [
+      ['call', '1', 'call', 'C_Sign', '--error', 'CKR_DEVICE_ERROR', '--times', '4'],
+      ['key', '1', 'lose-handles'],
+      ['login', '2', 'lose-login'],
+    ]) {
+      await succeeds(t, instance, 'chaos', ...fault)
+      signer.stdin.write('order')
+      t.regex(await prints(/clients\n/), new RegExp(`^lost ${lost}\n[^]*^4 valid, ${clients} clients$`, 'm'))
+    }
+  },
+)
+
+const REQUESTS = `import { withKey } from './with-key.mjs'
+for (let count = 0; count < 10; count++) await withKey('orders', () => {}).catch((error) => console.log(error.code))`
+
+test.serial("the guide's helper does not lock the user with a wrong password", async (t) => {
+  const instance = await startInstance(t)
+  const type = await guideProject(instance)
+  const helper = await readFile(instance.file('with-key.mjs'), 'utf8')
+  await writeFile(instance.file('with-key.mjs'), helper.replace('password1', 'not-the-one'))
+  await writeFile(instance.file('requests.mjs'), REQUESTS)
+  t.is((await type('node requests.mjs')).text, 'CKR_PIN_INCORRECT\n'.repeat(10))
+  t.is((await type('node first.mjs')).text, 'true\n')
 })
 
 const ENVELOPE = `import assert from 'node:assert/strict'

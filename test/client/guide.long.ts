@@ -53,11 +53,41 @@ test.serial('the search and an incident report a program without retries', async
   t.regex(await readFile(home.file('hsmlab-reports/explore.html'), 'utf8'), /careless\.mjs/)
 })
 
-test.serial("the guide's careful program passes the search and the incidents", async (t) => {
+test.serial("the guide's server passes the search and the incidents", async (t) => {
   const type = await guideProject(await makeHome(t))
   const search = await type(commandWith('chaos explore'))
   t.is(search.status, 0, search.text)
   t.log(search.stdout.toString())
-  const incidents = await type(commandWith('chaos run incidents'))
+  const { status, text } = await type(commandWith('chaos run incidents'))
+  t.is(status, 0, text)
+  // The server generates no key, and has no configured address.
+  t.regex(text, /10 incidents: 8 survived, 0 failed, 2 not hit/)
+  t.regex(text, /^All connections break between two calls +survived/m)
+  t.regex(text, /^Only one HSM is left +survived/m)
+})
+
+test.serial('a server that connects again after a lost call fails while one HSM is left', async (t) => {
+  const home = await makeHome(t)
+  const type = await guideProject(home)
+  const helper = await readFile(home.file('with-key.mjs'), 'utf8')
+  // Fewer attempts shorten the run.
+  const reconnecting = helper.replace("['login',", "['call', 'login',").replace('attempt === 7', 'attempt === 2')
+  await writeFile(home.file('with-key.mjs'), reconnecting)
+  const command = commandWith('chaos run incidents').replace('incidents', 'one-hsm-left --timeout 3s')
+  const { status, text } = await type(command)
+  t.is(status, 1, text)
+  t.regex(text, /no-recovery\/incident\/one-hsm-left:until-healed/)
+})
+
+const CAREFUL = `import { withKey } from './with-key.mjs'
+await withKey('orders', (hsm, key) => hsm.sign(key, 'ECDSA-SHA256', 'order 2'))`
+
+test.serial("a command with the guide's helper passes the search and the incidents", async (t) => {
+  const home = await makeHome(t)
+  const type = await guideProject(home)
+  await writeFile(home.file('careful.mjs'), CAREFUL)
+  const search = await type("hsmlab chaos explore --setup 'node first.mjs' -- node careful.mjs")
+  t.is(search.status, 0, search.text)
+  const incidents = await type("hsmlab chaos run incidents --setup 'node first.mjs' -- node careful.mjs")
   t.regex(incidents.text, /10 incidents: 6 survived, 0 failed, 4 not hit/)
 })

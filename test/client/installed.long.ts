@@ -76,7 +76,7 @@ const use = async (): Promise<client.Client> => {
   void (() => hsm.generateKey('AES-257'))
   return hsm
 }
-use().then((closed) => closed.findKeys('any')).catch((error) => console.log(error instanceof client.HsmError && error.code))
+use().then((closed) => closed.findKeys('any')).catch((error) => console.log(error instanceof client.HsmError && [error.code, error.lost].join()))
 `
 
 test.serial(
@@ -88,7 +88,7 @@ test.serial(
     await writeFile(join(cwd, 'typed.mts'), `import * as client from 'hsmlab/client'${TYPED}`)
     await writeFile(join(cwd, 'typed.cts'), `import client = require('hsmlab/client')${TYPED}`)
     await done(NODE, ...TSC, 'typed.mts', 'typed.cts')
-    const expected = 'order\nCKR_CRYPTOKI_NOT_INITIALIZED\n'
+    const expected = 'order\nCKR_CRYPTOKI_NOT_INITIALIZED,connection\n'
     for (const name of ['typed.mjs', 'typed.cjs']) t.is(await done(node, name), expected)
     t.is(await done(node, 'typed.mts'), expected)
     totalIn(t, await done(node, 'sign.mts', '--seconds', '0.3'))
@@ -140,9 +140,12 @@ for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': [
 }
 
 const KIT_TYPES = `import type { Client } from 'hsmlab/client'
-import { type FaultRequest, startCluster } from 'hsmlab/testing'
+import { type FaultRequest, type HsmError, startCluster } from 'hsmlab/testing'
 const cluster = await startCluster()
 export const client: Client = await cluster.login()
+export const lost = (error: HsmError): 'call' | 'key' | 'login' | 'connection' | undefined => error.lost
+// @ts-expect-error
+export const isMisspelt = (error: HsmError) => error.lost === 'conection'
 const planned: FaultRequest[] = [{ fault: 'kill-az', zone: cluster.region + 'a' }, { fault: 'lose-login' }]
 for (const fault of planned) await cluster.inject(fault)
 await cluster.inject({ fault: 'latency', places: ['us-east-1a'], millis: 5 })

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
 import type { CallResult } from '@hsmlab/pkcs11-server'
 import { createP11KitClient, MODULE_GENERATION, type P11KitClient } from '@hsmlab/pkcs11-server/p11-kit'
-import { HsmError } from './hsm-error.ts'
+import { HsmError, withLoss } from './hsm-error.ts'
 
 /** One program's connection to the client proxy, in the protocol of hsmlab's PKCS#11 module. */
 export interface Connection extends Pick<P11KitClient, 'call' | 'callWithInit' | 'takesDigests'> {
@@ -22,7 +22,6 @@ const SEED_BYTES = 16
 const CLOSE_MILLIS_MAX = 1000
 const LOST = 'The connection to the client proxy has ended: hsmlab was stopped or reset, or the proxy has died.'
 const AGAIN = 'Close this client, and call connect again.'
-const NEEDS_LOGIN = ['CKR_SESSION_HANDLE_INVALID', 'CKR_SESSION_CLOSED', 'CKR_USER_NOT_LOGGED_IN']
 
 /** With `node -e`, the first argument is no script, and may be a secret. */
 const scriptName = (): string =>
@@ -68,9 +67,10 @@ export const connectionOn = ({ socket, settings }: ProxySocket): Connection => {
       if (E.isRight(result)) return result.right
       const { _tag: code, message } = result.left
       if (closing !== undefined) throw new HsmError('CKR_CRYPTOKI_NOT_INITIALIZED', 'This client was closed.')
-      if (socket.destroyed) throw new HsmError('CKR_DEVICE_ERROR', `${LOST} ${AGAIN}`)
-      const reason = message.replace('C_FindObjects.', 'findKeys.')
-      throw new HsmError(code, NEEDS_LOGIN.includes(code) ? `${reason} ${AGAIN}` : reason)
+      if (socket.destroyed) throw withLoss(new HsmError('CKR_DEVICE_ERROR', `${LOST} ${AGAIN}`), 'connection')
+      const error = new HsmError(code, message.replace('C_FindObjects.', 'findKeys.'))
+      if (error.lost === 'login' || error.lost === 'connection') error.message += ` ${AGAIN}`
+      throw error
     },
     close: () => (closing ??= close()),
     abort: () => void socket.destroy(),

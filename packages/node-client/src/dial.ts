@@ -16,15 +16,18 @@ import {
   listenerOf,
   type ProxySocket,
 } from '@hsmlab/cloudhsm-cli'
-import { HsmError } from './hsm-error.ts'
+import { HsmError, withLoss } from './hsm-error.ts'
 import type { ConnectOptions, PemSource } from './options.ts'
 
 const PORT = 2223
 const NO_RULES = { listener: undefined, subnets: [] }
 
-const orThrow = <A>(result: E.Either<string | Readonly<{ message: string }>, A>, code = 'CKR_DEVICE_ERROR'): A => {
+type DialFailure = Readonly<{ message: string; isUntrusted?: boolean }>
+
+const orThrow = <A>(result: E.Either<DialFailure, A>): A => {
   if (E.isRight(result)) return result.right
-  throw new HsmError(code, typeof result.left === 'string' ? result.left : result.left.message)
+  const { message, isUntrusted } = result.left
+  throw withLoss(new HsmError('CKR_DEVICE_ERROR', message), isUntrusted === true ? undefined : 'connection')
 }
 
 /** A text that may be a key is never taken for a path, because an error would quote it. */
@@ -34,7 +37,8 @@ const readPem = async (name: string, source: PemSource): Promise<string> => {
   const read = isPath
     ? await readPemFile(namedPath(source), content)
     : pemOf(`The option ${name}`, Buffer.from(source), content)
-  return orThrow(read, 'CKR_ARGUMENTS_BAD')
+  if (E.isLeft(read)) throw new HsmError('CKR_ARGUMENTS_BAD', read.left)
+  return read.right
 }
 
 const dialAddress = async (address: string, { ca = '', cert, key }: ConnectOptions): Promise<ProxySocket> => {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
 import { CKF, CKU } from '@hsmlab/pkcs11'
-import { HsmError } from './hsm-error.ts'
+import { HsmError, withLoss } from './hsm-error.ts'
 import type { StoredKey } from './keys.ts'
 import { type NamedMethods, namedMethods } from './named-methods.ts'
 import { connectionOn } from './connection.ts'
@@ -55,7 +55,7 @@ export const logIn = async (
     return session
   }).catch((error: unknown) => {
     connection.abort()
-    throw error
+    throw error instanceof HsmError && error.lost !== undefined ? withLoss(error, 'connection') : error
   })
   // After lost sessions, a new session is logged out, and would report private keys as missing. The main session shows that loss.
   const openLoggedIn = async (): Promise<number> => {

@@ -18,7 +18,7 @@ import {
   type WrappingAlgorithm,
 } from './algorithms.ts'
 import { bytes, hexOrBytes, method as plainMethod, oneOf, textOrBytes } from './arguments.ts'
-import { HsmError } from './hsm-error.ts'
+import { HsmError, withLoss } from './hsm-error.ts'
 import {
   type Attributes,
   type Bytes,
@@ -170,14 +170,21 @@ const TO_USAGES = advise(
   "\nA new key takes the option usages: ['wrapKey', 'unwrapKey'].",
 )
 
+/** A session key is on one HSM only. While that HSM is unreachable, every use of the key returns CKR_DEVICE_ERROR. */
+const reportLostSessionKey = (error: unknown): never => {
+  const isOfHsm = error instanceof HsmError && error.code === 'CKR_DEVICE_ERROR' && error.lost === 'call'
+  throw isOfHsm ? withLoss(error, 'key') : error
+}
+
 export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): NamedMethods<Key> => {
   const { checkStale } = hsm
   const method: typeof plainMethod = (title, parameters, options, run) => {
-    if (checkStale === undefined) return plainMethod(title, parameters, options, run)
     const keyNames = Object.keys(parameters).filter((name) => parameters[name] === hsmKey)
     return plainMethod(title, parameters, options, (values) => {
-      const checks = keyNames.flatMap((name) => checkStale(hsmKey(values[name], name)) ?? [])
-      return checks.length === 0 ? run(values) : Promise.all(checks).then(() => run(values))
+      const keys = keyNames.map((name) => hsmKey(values[name], name))
+      const checks = keys.flatMap((key) => checkStale?.(key) ?? [])
+      const result = checks.length === 0 ? run(values) : Promise.all(checks).then(() => run(values))
+      return keys.some((key) => key.attributes?.['CKA_TOKEN'] === false) ? result.catch(reportLostSessionKey) : result
     })
   }
 
