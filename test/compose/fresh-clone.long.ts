@@ -1,10 +1,11 @@
-import { cp, mkdir, realpath, rm, symlink } from 'node:fs/promises'
+import { cp, mkdir, realpath } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/ci/machine.ts'
+import { makeBuildImage } from '../support/compose/build-image.ts'
 import { makeDebianImage } from '../support/compose/debian-image.ts'
-import { copyNodeLicence, DEBIAN_IMAGE, NODE_IMAGE, withStrictModes } from '../support/compose/images.ts'
-import { commandsUnder, openTerminal, type Terminal } from '../support/compose/terminal.ts'
+import { DEBIAN_IMAGE, NODE_IMAGE, withStrictModes } from '../support/compose/images.ts'
+import { commandsUnder, openTerminal } from '../support/compose/terminal.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -21,32 +22,6 @@ const makeClone = async (t: ExecutionContext): Promise<string> => {
   return withStrictModes(clone)
 }
 
-/** Builds an image with Node, npm, a C compiler and a JDK. The tests' Docker has no network, so npm's cache is filled on the host. */
-const makeBuildImage = async (t: ExecutionContext, { dockerd }: Terminal): Promise<void> => {
-  const [overlay, scratch, npm] = [await temporaryFolder(t), await makeClone(t), toolOf(t, 'npm')]
-  const fetched = await run(npm, ['ci', '--ignore-scripts', '--no-audit', '--cache', join(overlay, 'npm')], {
-    cwd: scratch,
-  })
-  t.is(fetched.status, 0, fetched.text)
-  await rm(scratch, { recursive: true })
-  await mkdir(join(overlay, 'usr/local/bin'), { recursive: true })
-  await cp(await realpath(process.execPath), join(overlay, 'usr/local/bin/node'))
-  await cp(dirname(dirname(await realpath(npm))), join(overlay, 'usr/local/npm'), {
-    recursive: true,
-    verbatimSymlinks: true,
-  })
-  copyNodeLicence(join(overlay, 'usr/local'))
-  await symlink('../npm/bin/npm-cli.js', join(overlay, 'usr/local/bin/npm'))
-  const registry = (await run(npm, ['config', 'get', 'registry'])).stdout.toString().trim()
-  const variables = { npm_config_cache: '/npm', npm_config_offline: 'true', npm_config_registry: registry }
-  await makeDebianImage(t, dockerd, {
-    image: NODE_IMAGE,
-    packages: ['gcc', 'libc6-dev', 'openjdk-17-jdk-headless'],
-    overlay,
-    variables,
-  })
-}
-
 test('the commands of docs/guides/compose.md need only a fresh clone and Compose v2', async (t) => {
   if (!hasTools(t, 'git', 'npm', 'aws', 'psql', 'pkcs11-tool')) return
   const credentials = {
@@ -58,7 +33,7 @@ test('the commands of docs/guides/compose.md need only a fresh clone and Compose
   if (terminal === undefined) return
   const clone = await makeClone(t)
   const type = (lines: string): Promise<string> => terminal.type(clone, lines)
-  await makeBuildImage(t, terminal)
+  await makeBuildImage(t, terminal.dockerd, await makeClone(t), ['gcc', 'libc6-dev', 'openjdk-17-jdk-headless'])
   await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages: ['opensc'] })
   await type(`docker compose build --build-arg BASE_IMAGE=${DEBIAN_IMAGE} application`)
 

@@ -1,0 +1,1 @@
+fixtures: test/fixtures.yaml

@@ -1,0 +1,112 @@
+/**
+ * Issues JWTs, and rotates their keys. The HSMs hold the only state, so any number of replicas agree: a key's label has the time of its
+ * creation, and that time decides when the key is used and deleted.
+ */
+import { randomUUID, verify } from 'node:crypto'
+import { type Hsm, HsmError, type PublicKey } from './hsm.ts'
+
+const MINUTE = 60_000
+/** Each replica must call `maintain` this often. */
+export const MAINTENANCE_MILLIS = MINUTE
+/** A new key is published for this long before it signs, so that all replicas and the caches of verifiers have it. */
+const PUBLISH_MILLIS = 15 * MINUTE
+const TOKEN_SECONDS = 15 * 60
+/** A replaced key is kept for this long, which covers its last tokens and a replica that is late. */
+const KEEP_MILLIS = 60 * MINUTE
+const LABEL = /^jwt-(\d{4}-\d\d-\d\dT[\d:.]+Z)$/
+
+type SigningKey = PublicKey & Readonly<{ activeFrom: number }>
+
+const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url')
+
+export class Tokens {
+  readonly #hsm: Hsm
+  readonly #issuer: string
+  /** Oldest first. */
+  #keys: SigningKey[] = []
+  /** The ids of the keys whose signature this process has verified. */
+  readonly #tested = new Set<string>()
+  /** The time in the label of a key that is still to be created. */
+  #rotationTime: number | undefined
+  #maintenance: Promise<void> | undefined
+
+  constructor(hsm: Hsm, issuer: string) {
+    this.#hsm = hsm
+    this.#issuer = issuer
+  }
+
+  get jwks(): { keys: Record<string, unknown>[] } {
+    return {
+      keys: this.#keys.map(({ id, key }) => ({ ...key.export({ format: 'jwk' }), kid: id, alg: 'ES256', use: 'sig' })),
+    }
+  }
+
+  /** True while a rotation waits for the cluster, which creates no keys with fewer than two HSMs. */
+  get isRotating(): boolean {
+    return this.#rotationTime !== undefined
+  }
+
+  async issue(subject: string): Promise<string> {
+    const key = this.#findSigningKey()
+    if (!key) throw new HsmError('no-such-key', 'There is no signing key. Create the first one with POST /keys.')
+    const now = Math.floor(Date.now() / 1000)
+    const claims = { iss: this.#issuer, sub: subject, iat: now, exp: now + TOKEN_SECONDS, jti: randomUUID() }
+    const input = `${encode({ alg: 'ES256', typ: 'JWT', kid: key.id })}.${encode(claims)}`
+    return `${input}.${(await this.#hsm.sign(key, input)).toString('base64url')}`
+  }
+
+  /** Creates a key. If that fails, each later `maintain` tries again. */
+  async rotate(): Promise<void> {
+    this.#rotationTime ??= Date.now()
+    while (this.isRotating) await this.maintain()
+  }
+
+  /** Finishes a rotation, reads the keys that other replicas have created, and deletes expired keys. */
+  maintain(): Promise<void> {
+    return (this.#maintenance ??= this.#runMaintenance().finally(() => (this.#maintenance = undefined)))
+  }
+
+  async #runMaintenance(): Promise<void> {
+    // After a long outage, a key with the old time would sign before it has been published.
+    if (this.#rotationTime && Date.now() - this.#rotationTime > 2 * MAINTENANCE_MILLIS) this.#rotationTime = Date.now()
+    const time = this.#rotationTime
+    if (time) await this.#hsm.ensureKeyPair(`jwt-${new Date(time).toISOString()}`)
+    await this.load()
+    if (time) this.#rotationTime = undefined
+
+    const current = this.#findSigningKey()
+    if (!current || Date.now() < current.activeFrom + KEEP_MILLIS) return
+    for (const key of this.#keys.filter(({ activeFrom }) => activeFrom < current.activeFrom)) {
+      await this.#hsm.deleteKeyPair(key)
+      this.#keys = this.#keys.filter((each) => each !== key)
+    }
+  }
+
+  /** Reads the keys, and tests those that will sign. Their handles then work even if only one HSM is left by that time. */
+  async load(): Promise<void> {
+    this.#keys = (await this.#hsm.listPublicKeys())
+      .map((key) => ({ ...key, activeFrom: Date.parse(LABEL.exec(key.label)?.[1] ?? '') + PUBLISH_MILLIS }))
+      .filter(({ id, activeFrom }) => id !== '' && !Number.isNaN(activeFrom))
+      .toSorted((a, b) => a.activeFrom - b.activeFrom || a.id.localeCompare(b.id))
+    for (const key of this.#keys.toReversed()) {
+      if (!this.#tested.has(key.id) && (await this.#canSign(key))) this.#tested.add(key.id)
+      if (this.#tested.has(key.id) && key.activeFrom <= Date.now()) break
+    }
+  }
+
+  async #canSign(key: SigningKey): Promise<boolean> {
+    const message = Buffer.from('self-test')
+    try {
+      return verify('sha256', message, { key: key.key, dsaEncoding: 'ieee-p1363' }, await this.#hsm.sign(key, message))
+    } catch (error) {
+      if (error instanceof HsmError && error.kind === 'no-such-key') return false
+      throw error
+    }
+  }
+
+  /** The first key of a new deployment signs at once. */
+  #findSigningKey(): SigningKey | undefined {
+    const usable = this.#keys.filter(({ id }) => this.#tested.has(id))
+    return usable.findLast(({ activeFrom }) => activeFrom <= Date.now()) ?? usable[0]
+  }
+}

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict'
+import { randomBytes, verify } from 'node:crypto'
+import { test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Hsm } from '../src/hsm.ts'
+import { heal, inject, openHsm } from './setup.ts'
+
+const RECORDS = { label: 'records' }
+
+/** Signs with several keys at once, so that each session is used, and a mix-up of handles would show. */
+async function signConcurrently(hsm: Hsm): Promise<void> {
+  const keys = await hsm.listPublicKeys()
+  assert.ok(keys.length >= 2)
+  const signAndVerify = async ({ key, ...name }: (typeof keys)[number]): Promise<void> => {
+    const message = randomBytes(16)
+    assert.ok(verify('sha256', message, { key, dsaEncoding: 'ieee-p1363' }, await hsm.sign(name, message)))
+  }
+  await Promise.all(keys.flatMap((key) => Array.from({ length: 20 }, () => signAndVerify(key))))
+}
+
+for (const fault of ['lose-sessions', 'lose-login', 'lose-handles', 'kill-az us-east-1a', 'throttle --millis 150']) {
+  void test(`concurrent calls succeed after ${fault}`, async (t) => {
+    const { hsm } = openHsm(t)
+    await signConcurrently(hsm)
+    await inject(t, fault)
+    await signConcurrently(hsm)
+  })
+}
+
+void test('a search after lost sessions does not miss a key', async (t) => {
+  const { hsm } = openHsm(t)
+  const { length } = await hsm.listPublicKeys()
+  await inject(t, 'lose-sessions')
+  assert.equal((await hsm.listPublicKeys()).length, length)
+})
+
+void test('a generation whose answer is lost leaves one pair', async (t) => {
+  const { hsm } = openHsm(t)
+  await inject(t, 'call C_GenerateKeyPair --nth 1 --after --error CKR_DEVICE_ERROR')
+  await hsm.ensureKeyPair('once')
+  assert.equal((await hsm.listPublicKeys()).filter(({ label }) => label === 'once').length, 1)
+})
+
+void test('a call that hangs ends at the time limit, and the other sessions go on', async (t) => {
+  const { hsm } = openHsm(t, { timeoutMillis: 3000 })
+  await hsm.encrypt(RECORDS, randomBytes(32))
+  await inject(t, 'call C_EncryptInit --nth 1 --hang')
+  const hanging = assert.rejects(hsm.encrypt(RECORDS, randomBytes(32)), { kind: 'unavailable' })
+  await sleep(100)
+  await signConcurrently(hsm)
+  await hanging
+  await heal()
+  await hsm.encrypt(RECORDS, randomBytes(32))
+})
+
+void test('each attempt to use a key is reported', async (t) => {
+  const { hsm, uses } = openHsm(t)
+  await inject(t, 'call C_Encrypt --nth 1 --error CKR_DEVICE_ERROR')
+  await hsm.decrypt(RECORDS, await hsm.encrypt(RECORDS, randomBytes(32)))
+  assert.deepEqual(uses, [
+    { label: 'records', operation: 'encrypt', result: 'CKR_DEVICE_ERROR' },
+    { label: 'records', operation: 'encrypt', result: 'ok' },
+    { label: 'records', operation: 'decrypt', result: 'ok' },
+  ])
+})
+
+void test('many calls with a wrong password do not lock the user', async (t) => {
+  await t.test('the calls fail', async (t) => {
+    const { hsm } = openHsm(t, { pin: 'service:wrongPassword' })
+    for (let round = 0; round < 6; round++) {
+      const calls = Array.from({ length: 6 }, () => assert.rejects(hsm.listPublicKeys(), { kind: 'login-refused' }))
+      await Promise.all(calls)
+    }
+  })
+  await signConcurrently(openHsm(t).hsm)
+})

@@ -1,0 +1,29 @@
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import test from 'ava'
+import { copyService, linkDependencies, SERVICE } from '../node/service-setup.ts'
+import { makeBuildImage } from '../support/compose/build-image.ts'
+import { makeDebianImage } from '../support/compose/debian-image.ts'
+import { builtContext, DEBIAN_IMAGE, NODE_IMAGE } from '../support/compose/images.ts'
+import { commandsUnder, openTerminal } from '../support/compose/terminal.ts'
+import { hasTools } from '../support/tools.ts'
+
+test("the Node service's image for AWS survives random faults on each route", async (t) => {
+  if (!hasTools(t, 'npm', 'pkcs11js', 'jose')) return
+  const terminal = await openTerminal(t, { NODE_IMAGE, BASE_IMAGE: DEBIAN_IMAGE })
+  if (terminal === undefined) return
+  const scratch = await copyService(t)
+  await rm(join(scratch.folder, 'node_modules'), { recursive: true })
+  await makeBuildImage(t, terminal.dockerd, scratch.folder, ['g++', 'make', 'python3', 'libatomic1'])
+  await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages: ['libssl3'] })
+  const clone = builtContext()
+  t.teardown(() => rm(clone, { recursive: true, force: true }))
+  const folder = join(clone, SERVICE)
+  await linkDependencies(t, folder)
+
+  // The linked dependencies stand in for the first command, `npm ci`.
+  const [, ...commands] = commandsUnder(`${SERVICE}/README.md`, 'Test the image').split('\n')
+  const output = await terminal.type(folder, commands.join('\n'))
+  t.log(output.slice(-6000))
+  t.is(output.match(/: PASSED/g)?.length, 4, output)
+})
