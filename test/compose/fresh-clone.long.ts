@@ -1,4 +1,4 @@
-import { cp, mkdir, realpath } from 'node:fs/promises'
+import { cp, realpath } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/ci/machine.ts'
