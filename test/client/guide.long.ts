@@ -19,16 +19,23 @@ test.serial('the recipe with pkcs11js signs in strict mode', async (t) => {
   const instance = await startInstance(t, { args: ['--strict'] })
   const type = await guideProject(instance)
   await symlink(binding, instance.file('node_modules/pkcs11js'))
-  const recipe = `${commandWith('hsmlab env')}\n${commandWith('ships.mjs')}`
-  t.regex((await type(recipe)).text, /^Error: No private key/m)
+  const recipe = ['hsm.mts', 'hsmlab env', 'ships.mjs'].map(commandWith).join('\n')
+  t.regex((await type(recipe)).text, /has no key with the label orders/)
   t.is((await type('node first.mjs')).text, 'true\n')
-  const { status, text } = await type(recipe)
+  const { status, stdout, text } = await type(recipe)
   t.is(status, 0, text)
 
   const hsm = await connect({ username: 'user1', password: 'password1', socket: instance.ready.pkcs11Socket })
   t.teardown(hsm.close)
   const key = await hsm.getPublicKey((await hsm.findKeys('orders', { type: 'public' }))[0]!)
-  t.true(verify('sha256', Buffer.from('order 3'), { key, dsaEncoding: 'ieee-p1363' }, Buffer.from(text.trim(), 'hex')))
+  t.true(
+    verify(
+      'sha256',
+      Buffer.from('order 3'),
+      { key, dsaEncoding: 'ieee-p1363' },
+      Buffer.from(stdout.toString().trim(), 'hex'),
+    ),
+  )
 })
 
 const CARELESS = `import { connect } from 'hsmlab/client'
