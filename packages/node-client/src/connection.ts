@@ -23,9 +23,12 @@ const CLOSE_MILLIS_MAX = 1000
 const LOST = 'The connection to the client proxy has ended: hsmlab was stopped or reset, or the proxy has died.'
 const AGAIN = 'Close this client, and call connect again.'
 
-/** With `node -e`, the first argument is no script, and may be a secret. */
-const scriptName = (): string =>
-  process.execArgv.some((each) => /^(?:-[ep]+$|--eval|--print)/.test(each)) ? '' : basename(process.argv[1] ?? '')
+/** With these options, the first argument is not a script, and may be a secret. A URL of --entry-url may contain code or a query. */
+const WITHOUT_SCRIPT = /^(?:-[ep]+$|--(?:eval|print|snapshot.blob))/
+const scriptName = (script = process.argv[1] ?? ''): string =>
+  process.execArgv.some((each) => WITHOUT_SCRIPT.test(each)) || /^-$|^data:|\.\w+[?#]/i.test(script)
+    ? ''
+    : basename(script)
 
 export const connectionOn = ({ socket, settings }: ProxySocket): Connection => {
   let closing: Promise<void> | undefined
