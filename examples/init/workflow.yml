@@ -10,7 +10,7 @@ jobs:
           node-version: 26
       - run: npm ci
       - run: echo "$PWD/node_modules/.bin" >> "$GITHUB_PATH"
-      - run: npm test
+      - run: hsmlab run -- npm test
       # Remove the incidents if your program uses only standard KMS keys, because they cannot hit it.
       - run: hsmlab chaos run incidents --scenario hsmlab-scenario.yaml --fail-on 4
       - run: hsmlab chaos explore --scenario hsmlab-scenario.yaml --fail-on 4 --junit hsmlab-reports/explore.xml

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs'
 import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { parse } from 'yaml'
+import { onPath } from '@hsmlab/ports/programs'
 import { runWorkflowJob } from '../support/ci/run-job.ts'
 import type { WorkflowJob } from '../support/ci/page-files.ts'
 import { commandsUnder } from '../support/compose/terminal.ts'
@@ -36,6 +38,12 @@ def test_module(hsmlab):
     subprocess.run(["pkcs11-tool", "--module", module, *login], check=True)
 `
 
+/** The project's own test passes only under hsmlab, and records the package manager that started it. */
+const OWN_TEST = `require('node:assert').ok(process.env.HSMLAB_PKCS11_MODULE)
+require('node:fs').writeFileSync('own-suite', process.env.npm_config_user_agent)`
+const COMMIT = `${/git add --force [^`]+/.exec(read(PAGE))?.[0]} && git add .
+git -c user.name=test -c user.email=test@example.com commit --message 'Add hsmlab'`
+
 const owner = sharedOwner(test)
 
 const hasAllTools = (t: ExecutionContext): boolean =>
@@ -49,8 +57,6 @@ const shellWith = async (
   const bin = await makeFolder(t)
   for (const [name, path] of Object.entries<string>(MANAGERS[manager]))
     await symlink(join(toolOf(t, 'package managers'), path), join(bin, name))
-  // pnpm is on the PATH already.
-  await symlink('/bin/true', join(bin, 'corepack'))
   const PATH = [bin, process.env['PATH']].join(':')
   const shell = Object.entries(process.env).filter(([variable]) => !/^npm_(?!config_registry)/.test(variable))
   return { ...Object.fromEntries(shell), PATH, NODE_EXTRA_CA_CERTS, npm_config_prefer_offline: 'true', ...variables }
@@ -87,13 +93,65 @@ const projectBeside = async (t: ExecutionContext, clone: string): Promise<string
   const folder = await makeFolder(t)
   await symlink(clone, join(folder, 'hsmlab'))
   await mkdir(join(folder, 'app'))
-  await writeFile(join(folder, 'app/package.json'), '{ "name": "app" }')
-  await writeFile(join(folder, 'app/.gitignore'), 'node_modules\n*.tgz\n')
+  await writeFile(join(folder, 'app/package.json'), '{ "name": "app", "scripts": { "test": "node --test" } }')
+  await writeFile(join(folder, 'app/own.test.cjs'), OWN_TEST)
+  await writeFile(join(folder, 'app/.gitignore'), 'node_modules\n.yarn\n*.tgz\n')
   return join(folder, 'app')
 }
 
 const addWith = (manager: Manager): string =>
   manager.startsWith('npm') ? ADD : ADD.replace(/^npm .*/m, /^pnpm add .*/m.exec(read(PAGE))?.[0] ?? 'false')
+
+/** Like a runner after setup-node: Node, npm, the shell's basic commands, and an empty folder for global packages. */
+const bareMachine = async (t: ExecutionContext, env: NodeJS.ProcessEnv): Promise<NodeJS.ProcessEnv> => {
+  const [prefix, bin] = [await makeFolder(t), await pathWith(t)]
+  for (const name of ['dirname', 'grep', 'sed', 'uname']) await symlink(onPath(name) ?? '', join(bin, name))
+  return {
+    ...env,
+    CI: 'true',
+    PATH: `${prefix}/bin:${bin}`,
+    npm_config_prefix: prefix,
+    COREPACK_HOME: `${prefix}/cache`,
+  }
+}
+
+/** Runs all steps of the generated job. `agent` is the start of the expected `NAME/VERSION` of the package manager. */
+const checkJob = async (t: ExecutionContext, folder: string, env: NodeJS.ProcessEnv, agent: string): Promise<void> => {
+  const workflow = await readFile(join(folder, '.github/workflows/hsmlab.yml'), 'utf8')
+  const { jobs } = parse(workflow) as { jobs: { test: WorkflowJob } }
+  t.false(existsSync(join(folder, 'node_modules')))
+  const job = await runWorkflowJob(jobs.test, {
+    folder,
+    env: await bareMachine(t, env),
+    bash: toolOf(t, 'bash'),
+    enter: (program, args) => [program, args],
+  })
+  t.is(job.status, 0, job.text)
+  t.is((await readFile(join(folder, 'own-suite'), 'utf8')).slice(0, agent.length), agent)
+}
+
+for (const [name, pin, agent] of [
+  ['Yarn 1', '', 'yarn/1.'],
+  ['Yarn 4', 'npm pkg set packageManager=yarn@4.19.0 && echo "nodeLinker: node-modules" >.yarnrc.yml', 'yarn/4.19.0'],
+] as const) {
+  test.serial(`with ${name}, the CI job runs the project's suite`, async (t) => {
+    if (!hasAllTools(t)) return
+    const env = await shellWith(t, 'npm 11', {})
+    const [app, folder] = [await projectBeside(t, await builtClone(t)), await makeFolder(t)]
+    const bare = await bareMachine(t, env)
+    const lines = `git init
+    ${pin}
+    cp ../hsmlab/dist/*.tgz .
+    npm install --global corepack
+    yarn add --dev "hsmlab@file:$(echo ./*.tgz)"
+    node_modules/.bin/hsmlab init --ci
+    ${COMMIT}
+    git clone . '${folder}'`
+    // Under CI=true, Yarn refuses to write its lock file.
+    await type(t, app, { ...bare, CI: undefined, PATH: `${bare['PATH']}:${env['PATH']}` }, lines)
+    await checkJob(t, folder, env, agent)
+  })
+}
 
 for (const manager of Object.keys(MANAGERS) as ReadonlyArray<Manager>) {
   const [command] = manager.split(' ')
@@ -120,24 +178,14 @@ for (const manager of Object.keys(MANAGERS) as ReadonlyArray<Manager>) {
       const lines = `git init
       ${addWith(manager)}
       ${command} add @aws-sdk/client-kms
+      ${manager === 'npm 11' ? '' : `npm pkg set packageManager=${command}@$(${command} --version) && ${command} install`}
       hsmlab init --ci
-      ${/git add --force [^`]+/.exec(read(PAGE))?.[0]} && git add .
-      git -c user.name=test -c user.email=test@example.com commit --message 'Add hsmlab'
+      ${COMMIT}
       git clone . '${folder}'
       rm ../hsmlab *.tgz`
       await type(t, app, env, lines)
 
-      const workflow = await readFile(join(folder, '.github/workflows/hsmlab.yml'), 'utf8')
-      t.regex(workflow, command === 'npm' ? /npm ci/ : /pnpm install/)
-      const { jobs } = parse(workflow) as { jobs: { test: WorkflowJob } }
-      await type(t, folder, env, command === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile')
-      const job = await runWorkflowJob(jobs.test, {
-        folder,
-        env,
-        bash: toolOf(t, 'bash'),
-        enter: (program, args) => [program, args],
-      })
-      t.is(job.status, 0, job.text)
+      await checkJob(t, folder, env, `${manager.replace(' ', '/')}.`)
 
       await writeFile(join(folder, 'test_module.py'), PYTHON_TEST)
       const python = toolOf(t, 'pytest with xdist')

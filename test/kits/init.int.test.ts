@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
@@ -35,15 +35,27 @@ const KITS: Readonly<Record<string, Kit>> = {
   },
 }
 
-const MISSED = /1 fault hit no call.*(kms:Decrypt|C_Sign).*since its injection: .*(kms:Encrypt|C_GenerateRandom) \(1\)/s
+const MISSED = /1 fault hit no call.*(kms:Decrypt|C_Decrypt).*since its injection: .*(kms:Encrypt|C_Sign) \(\d\)/s
 
-for (const [runner, { tool, run }] of Object.entries(KITS)) {
-  test(`the first test for ${runner} passes, fails without its retry, and reports a fault that hits nothing`, async (t) => {
+/** The runner, the project's client, and the file that names that client. */
+const PROJECTS = [
+  ...Object.keys(KITS).map(
+    (runner) => [runner, runner === 'maven' ? 'SunPKCS11' : 'KMS', 'package.json', '{}'] as const,
+  ),
+  ['node:test', 'no client', 'package.json', '{}'],
+  ['pytest', 'PyKCS11', 'requirements.txt', 'PyKCS11'],
+  ['maven', "CloudHSM's JCE provider", 'pom.xml', '<artifactId>cloudhsm-jce</artifactId>'],
+] as const
+
+for (const [runner, client, file, text] of PROJECTS) {
+  const { tool, run } = KITS[runner]!
+  test(`the first test for ${runner} with ${client} passes, fails without its retry, and reports a fault that hits nothing`, async (t) => {
     if (!hasTools(t, 'cloudhsm-jce.jar', 'boto3', ...(tool ? [tool] : []))) return
     const project = await makeProject(t, {
       PYTHONPATH: `${join(root, 'packages/testing/pytest')}:${toolOf(t, 'boto3')}`,
     })
-    await project.write('package.json', '{}')
+    await project.write(file, text)
+    if (client !== 'KMS') await rm(project.file('node_modules/@aws-sdk'))
     const { stdout } = await project.run(
       NODE,
       bin('hsmlab'),
@@ -61,9 +73,15 @@ for (const [runner, { tool, run }] of Object.entries(KITS)) {
       t.deepEqual([result.status, output.test(result.text)], [status, true], result.text)
     }
     await expect(0, /pass 1|1 passed|1 tests successful/)
+    if (client !== 'KMS') {
+      t.notRegex(source, /client-kms|boto3/)
+      await project.write(path, source.replace('an order', 'another order'))
+      await expect(1, /AssertionError|AssertionFailedError/)
+      await project.write(path, source)
+    }
     await project.removeRetry(path)
     await expect(1, /KMSInvalidStateException|CKR_DEVICE_ERROR/)
-    await project.write(path, source.replace('kms:Encrypt', 'kms:Decrypt').replace('C_GenerateRandom', 'C_Sign'))
+    await project.write(path, source.replace('kms:Encrypt', 'kms:Decrypt').replace(/C_Sign\b/, 'C_Decrypt'))
     await expect(1, MISSED)
     await project.write('hsmlab.yaml', 'project: true')
     await expect(0, MISSED)

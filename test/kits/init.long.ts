@@ -38,10 +38,10 @@ const openShell = async (t: ExecutionContext, files: Files, setUp = '') => {
     type,
     passes,
     init: async () => JSON.parse(await passes(`node '${bin('hsmlab')}' init --ci --json`)) as Advice,
-    /** The job's last two steps must pass. They must fail after each edit of the test, and without its file. */
+    /** The job's two steps for the first test must pass. They must fail after each edit of the test, and without its file. */
     checkJob: async (path: string, ...edits: ReadonlyArray<readonly [RegExp, string]>) => {
       const { jobs } = parse(await textOf('.github/workflows/hsmlab.yml')) as { jobs: { test: WorkflowJob } }
-      const [tests = '', check = ''] = jobs.test.steps.slice(-2).map((step) => step.run)
+      const [tests = '', check = ''] = jobs.test.steps.slice(-3).map((step) => step.run)
       const clean = 'rm -rf hsmlab-tests.* target build'
       await passes(`${clean}\n${tests}\n${check}`)
       const source = await textOf(path)
@@ -106,7 +106,7 @@ const NODE_PROJECTS: Readonly<Record<string, readonly [ToolName, string, string,
 
 for (const [name, [tool, packageJson, own, before, after]] of Object.entries(NODE_PROJECTS)) {
   test.serial(`init keeps the results of ${name}, and the job needs hsmlab's test`, async (t) => {
-    if (!hasTools(t, 'root', 'busybox', 'jq', tool)) return
+    if (!hasTools(t, 'root', 'busybox', tool)) return
     const { passes, init, checkJob } = await openShell(t, { 'package.json': packageJson, 'test/own.test.js': own })
     await passes(`ln -s '${join(root, 'node_modules/ava')}' node_modules`)
     await passes(`ln -s '${toolOf(t, tool)}' node_modules/.bin/${tool}`)
@@ -174,6 +174,13 @@ repositories { mavenLocal() }
 dependencies { testImplementation("junit:junit:4.13.2") }
 STEP`
 
+/** The project's jar stands for AWS's. Its provider must not be loaded. */
+const AWS_JAR = `mkdir aws && echo 'package com.amazonaws.cloudhsm.jce.provider; public class CloudHsmProvider {}' >aws/CloudHsmProvider.java
+javac -d aws aws/*.java && jar cf cloudhsm-jce.jar -C aws com`
+const JCE_DEPENDENCY = `<dependency><groupId>com.example</groupId><artifactId>cloudhsm</artifactId><version>5</version>
+  <scope>system</scope><systemPath>\${user.dir}/cloudhsm-jce.jar</systemPath></dependency>`
+const GRADLE_WITH_JCE = GRADLE.replace('STEP', 'dependencies { implementation(files("cloudhsm-jce.jar")) }\nSTEP')
+
 /** A daemon still writes to its folder after `--stop` has returned. */
 const STOP_GRADLE = `gradle --stop; for pid in $(find .gradle-home/daemon -name 'daemon-*.log' -printf '%f ' | tr -cd '0-9 '); do
   while [ -e /proc/$pid/exe ]; do sleep 0.2; done
@@ -185,6 +192,21 @@ const JAVA_PROJECTS = [
   ['Maven without JUnit', 'mvn', 'pom.xml', pomWith(''), 'class Helper {}'],
   ['Gradle with JUnit 4', 'gradle', 'build.gradle', GRADLE, OWN_JAVA_TEST.replace('.jupiter.api', '')],
   ['Gradle with Kotlin', 'gradle', 'build.gradle.kts', GRADLE, OWN_JAVA_TEST.replace('.jupiter.api', '')],
+  ["Maven with AWS's JCE provider", 'mvn', 'pom.xml', pomWith(JCE_DEPENDENCY), 'class Helper {}'],
+  [
+    "Gradle with AWS's JCE provider",
+    'gradle',
+    'build.gradle',
+    GRADLE_WITH_JCE,
+    OWN_JAVA_TEST.replace('.jupiter.api', ''),
+  ],
+  [
+    "Kotlin with AWS's JCE provider",
+    'gradle',
+    'build.gradle.kts',
+    GRADLE_WITH_JCE,
+    OWN_JAVA_TEST.replace('.jupiter.api', ''),
+  ],
 ] as const
 
 for (const [name, tool, file, build, own] of JAVA_PROJECTS) {
@@ -197,6 +219,7 @@ for (const [name, tool, file, build, own] of JAVA_PROJECTS) {
       `PATH=${dirname(process.execPath)}:${dirname(toolOf(t, tool))}:$PATH; ${tool}() { command ${tool} --offline ${options} "$@"; }`,
     )
     if (tool === 'gradle') t.teardown(() => type(STOP_GRADLE))
+    if (name.includes('JCE')) await passes(AWS_JAR)
     const usual = `${tool} test; echo reports: $(find . -name hsmlab -prune -o -name 'TEST-*' -printf %f).`
     const ownResults = own.includes('OwnTest') ? /reports: TEST-OwnTest\.xml\.$/m : /reports: \.$/m
     const { created, remaining, commands } = await init()

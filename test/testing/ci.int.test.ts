@@ -30,6 +30,12 @@ test('actionlint accepts the workflows of the page, the repository and its examp
   for (const file of [...workflows, ...own]) t.deepEqual((await createLinter())(file.text, file.path), [], file.path)
 })
 
+test('every workflow of the page that runs npm sets up Node 26 first', (t) => {
+  const workflows = pageFiles().filter(({ path, text }) => path.startsWith('.github/') && text.includes('npm '))
+  t.is(workflows.length, 4)
+  for (const { path, text } of workflows) t.regex(text, /node-version: 26\n +- run: npm ci\n/, path)
+})
+
 test('the page shows the job that hsmlab init writes', (t) => {
   t.true(pageFiles().some(({ text }) => text.endsWith(read('examples/init/workflow.yml'))))
 })

@@ -12,6 +12,8 @@ export type FirstTest = Readonly<{
   command: string
   /** Runs the project's existing tests. */
   usualCommand: string
+  /** The existing tests mock AWS in a way that `hsmlab run` would defeat. */
+  hasMocks?: boolean
   /** The job's steps before hsmlab is installed. */
   ciSetUp?: ReadonlyArray<JobStep>
   /** The job's steps that run this test. */
@@ -21,6 +23,9 @@ export type FirstTest = Readonly<{
 }>
 
 export const stepIf = (isNeeded: boolean, step: string): ReadonlyArray<string> => (isNeeded ? [step] : [])
+
+/** The `usualCommand` of a project whose command is unknown. */
+export const NO_SUITE = 'YOUR-TESTS'
 
 export const XML_REPORT = 'hsmlab-tests.xml'
 

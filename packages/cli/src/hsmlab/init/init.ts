@@ -9,7 +9,7 @@ import { withoutSecrets } from '@hsmlab/scenario/engine'
 import { commandResult, type Outcome } from '../outcome.ts'
 import { findSettings } from '../program/find-settings.ts'
 import { type InitOptions, RUNNER_NAMES } from '../program/init-command.ts'
-import { stepIf } from './first-test.ts'
+import { NO_SUITE, stepIf } from './first-test.ts'
 import { dependencyOf, installationSteps } from './package-json.ts'
 import { hsmlabIn, type NewFile, openProject, template } from './project.ts'
 import { RUNNERS } from './runners.ts'
@@ -107,6 +107,10 @@ export const init = async (
       )),
     ...installationSteps(project),
     ...stepIf(
+      project.folderWith('.pnp.cjs') !== undefined,
+      "hsmlab's programs must be in node_modules. Add this to .yarnrc.yml, and run yarn install:\nnodeLinker: node-modules",
+    ),
+    ...stepIf(
       options.ci === true && dependencyOf(project, 'hsmlab') === undefined,
       'The CI job installs hsmlab from package.json. Add it there, and commit its tarball and the lock file.',
     ),
@@ -115,7 +119,7 @@ export const init = async (
   const commands = [
     ...(test === undefined ? [] : [test.command]),
     ...(hasScenario ? ['explore', 'run incidents'].map((name) => `hsmlab chaos ${name} --scenario ${SCENARIO}`) : []),
-    `hsmlab run -- ${test?.usualCommand ?? (isGo ? 'go test -count=1 ./...' : 'YOUR-TESTS')}`,
+    `hsmlab run -- ${test?.usualCommand ?? (isGo ? 'go test -count=1 ./...' : NO_SUITE)}`,
   ]
   const notes = [
     FIRST_RUN,

@@ -1,5 +1,5 @@
 import { shellWord } from '@hsmlab/base'
-import { type FirstTest, stepIf, XML_REPORT, xmlCheck } from './first-test.ts'
+import { type FirstTest, NO_SUITE, stepIf, XML_REPORT, xmlCheck } from './first-test.ts'
 import { packageManagerOf, scriptsOf } from './package-json.ts'
 import type { Project } from './project.ts'
 
@@ -37,8 +37,11 @@ export const runnerCallOf = (project: Project, runner: NodeRunner): RunnerCall |
   return undefined
 }
 
+/** `hsmlab run` starts a program without a shell, so variables need `env`. */
 const usualCommandOf = (project: Project, otherwise: string): string =>
-  scriptsOf(project).has('test') ? `${packageManagerOf(project)} test` : otherwise.replace(/ --$/, '')
+  scriptsOf(project).has('test')
+    ? `${packageManagerOf(project)} test`
+    : otherwise.replace(/ --$/, '').replace(/^\w+=/, 'env $&')
 
 /** Node ignores options after a script's paths, so the job takes only the variables and loaders from `call`. */
 export const nodeTestCommands = (project: Project, path: string, call?: RunnerCall): Commands => {
@@ -52,7 +55,7 @@ export const nodeTestCommands = (project: Project, path: string, call?: RunnerCa
   const reporters = `--test-reporter=spec --test-reporter-destination=stdout --test-reporter=junit --test-reporter-destination=${XML_REPORT}`
   return {
     command: `${call?.viaScript ?? node} ${shellWord(path)}`,
-    usualCommand: usualCommandOf(project, call?.viaScript ?? 'YOUR-TESTS'),
+    usualCommand: usualCommandOf(project, call?.viaScript ?? NO_SUITE),
     ciSteps: [`${node} ${reporters} ${shellWord(path)}`],
     // Node reports a file without tests as a passed test with the file's name.
     ciCheck: xmlCheck(XML_REPORT, '<skipped| name="[^"]*[.]mjs"'),
@@ -89,6 +92,6 @@ export const jestLikeCommands = (project: Project, path: string, runner: 'jest' 
     command,
     usualCommand: usualCommandOf(project, start),
     ciSteps: [`${command} ${report}=${JSON_REPORT}`],
-    ciCheck: `jq -e '[.testResults[] | select(.name | test("hsmlab[^/]*$")).assertionResults[].status] | unique == ["passed"]' ${JSON_REPORT}`,
+    ciCheck: `node -e 'assert.deepEqual(new Set(require("./${JSON_REPORT}").testResults.filter((file) => /hsmlab[^/]*$/.test(file.name)).flatMap((file) => file.assertionResults.map((test) => test.status))), new Set(["passed"]))'`,
   }
 }

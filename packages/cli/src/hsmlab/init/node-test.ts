@@ -5,6 +5,7 @@
 
 import { posix } from 'node:path'
 import { type FirstTest, stepIf } from './first-test.ts'
+import { bindingOf, buildSteps, clientOf, isBuilt, isInstalled, KMS_CLIENT, templateFor } from './node-client.ts'
 import {
   avaCommands,
   jestLikeCommands,
@@ -14,18 +15,14 @@ import {
   runnerCallOf,
 } from './node-commands.ts'
 import { dependencyOf, hasPackage, PACKAGE_JSON, packageManagerOf, scriptsOf } from './package-json.ts'
-import { hsmlabIn, neighbourIn, type Project, template } from './project.ts'
+import { hsmlabIn, neighbourIn, type Project } from './project.ts'
 
 const NODE_TEST = /\.(?:test|spec)\.[cm]?[jt]s$/
 const SEPARATE_TEST = 'hsmlab-check.mjs'
-const CLIENT = '@aws-sdk/client-kms'
 const HANDLER = '@smithy/node-http-handler'
 /** 4.5.0 to 4.9.12 load node:http with import(), which jest refuses by default (smithy-typescript issue 1929). */
 const HANDLER_WITH_IMPORT = /"version":\s*"4\.(?:[5-8]\.\d+|9\.(?:\d|1[0-2]))"/
 const OTHER_RUNNERS = ['mocha', 'ava', 'jasmine', 'tap', 'tape']
-
-const isInstalled = (project: Project, name: string): boolean =>
-  project.folderWith(`node_modules/${name}`) !== undefined
 
 const hasOtherRunner = (project: Project, runner: NodeRunner): boolean =>
   [...OTHER_RUNNERS, 'jest', 'vitest'].some((name) => name !== runner && hasPackage(project, name)) ||
@@ -56,15 +53,17 @@ const hasOwnAvaFiles = ({ read }: Project): boolean =>
 const obstacleIn = (project: Project, runner: NodeRunner, isChosen: boolean): string | undefined => {
   if (runner === 'node:test' && hasOtherRunner(project, runner)) return 'the project has another test runner.'
   const again = `\nFor a test inside the suite, run "hsmlab init --runner ${runner}"`
-  const missing = ['hsmlab', ...stepIf(runner !== 'ava', CLIENT)].find((name) => !isInstalled(project, name))
+  const client = clientOf(project, runner)
+  const missing = ['hsmlab', client].find((name) => name !== undefined && !isInstalled(project, name))
   if (missing !== undefined) return `${missing} is not installed.${again} after the installation.`
+  if (bindingOf(project) !== undefined && !isBuilt(project)) return `pkcs11js is not compiled.${again} after its build.`
   if (isChosen) return undefined
   if (hasOtherRunner(project, runner)) return `another runner than ${runner} might load it.${again}.`
   if (runner === 'ava')
     return hasOwnAvaFiles(project) ? `ava's settings may not select it.${again}, and add it to them.` : undefined
   if (hasGlobalMocks(project)) return `the suite seems to have global mocks or a simulated browser.${again}.`
   if (lacksIsolation(project)) return `the suite's files share a process.${again}.`
-  if (runner === 'jest' && hasRefusedHandler(project))
+  if (runner === 'jest' && client === KMS_CLIENT && hasRefusedHandler(project))
     return `your ${HANDLER} needs --experimental-vm-modules under jest.${again} after an update of that package.`
   return undefined
 }
@@ -81,10 +80,9 @@ const pathInSuite = (project: Project, runner: NodeRunner): string => {
 const sourceFor = (project: Project, runner: NodeRunner, path: string): string => {
   const scripts = scriptsOf(project)
   const isLinted = ['pretest', 'test', 'posttest'].some((name) => /lint|standard/.test(scripts.get(name) ?? ''))
-  const source =
-    `${isLinted ? '/* eslint-disable */\n' : ''}${template(runner === 'ava' ? 'ava.test.js' : 'hsmlab.test.js')}`
-      .replace('node:test', runner === 'jest' ? '@jest/globals' : runner)
-      .replace('runner.after(', runner === 'node:test' ? '$&' : 'runner.afterAll(')
+  const source = `${isLinted ? '/* eslint-disable */\n' : ''}${templateFor(project, runner)}`
+    .replace('node:test', runner === 'jest' ? '@jest/globals' : runner)
+    .replace('runner.after(', runner === 'node:test' ? '$&' : 'runner.afterAll(')
   const isModule = /"type":\s*"module"/.test(project.read(PACKAGE_JSON))
   const isCommonJs = runner === 'jest' && (path.endsWith('.cjs') || (path.endsWith('.js') && !isModule))
   return isCommonJs ? source.replaceAll(/^import (?:\* as )?(.*) from (.*)/gm, 'const $1 = require($2)') : source
@@ -93,19 +91,23 @@ const sourceFor = (project: Project, runner: NodeRunner, path: string): string =
 export const nodeTest = (project: Project, runner: NodeRunner, isChosen: boolean): FirstTest => {
   const path = pathInSuite(project, runner)
   const obstacle = project.files.includes(path) ? undefined : obstacleIn(project, runner, isChosen)
+  const client = clientOf(project, obstacle === undefined ? runner : 'node:test')
   const isMissing = (name: string): boolean => !isInstalled(project, name) || dependencyOf(project, name) === undefined
   const steps = [
     ...stepIf(isMissing('hsmlab'), `Add hsmlab to devDependencies: see ${hsmlabIn(project)}/docs/start/install.md`),
     ...stepIf(
-      (runner !== 'ava' || obstacle !== undefined) && dependencyOf(project, CLIENT) === undefined,
-      `Install the client of the first test:\n${packageManagerOf(project)} add -D ${CLIENT}`,
+      client === KMS_CLIENT && dependencyOf(project, client) === undefined,
+      `Install the client of the first test:\n${packageManagerOf(project)} add -D ${client}`,
     ),
+    ...buildSteps(project),
   ]
+  const hasMocks = client === KMS_CLIENT && ['nock', 'msw'].some((name) => hasPackage(project, name))
   if (obstacle !== undefined)
     return {
       path: SEPARATE_TEST,
       text: sourceFor(project, 'node:test', SEPARATE_TEST),
       steps,
+      hasMocks,
       notes: [`The first test is outside your suite, because ${obstacle}`],
       ...nodeTestCommands(project, SEPARATE_TEST),
     }
@@ -115,5 +117,5 @@ export const nodeTest = (project: Project, runner: NodeRunner, isChosen: boolean
       : runner === 'ava'
         ? avaCommands(project, path)
         : jestLikeCommands(project, path, runner)
-  return { path, text: sourceFor(project, runner, path), steps, notes: [], ...commands }
+  return { path, text: sourceFor(project, runner, path), steps, hasMocks, notes: [], ...commands }
 }

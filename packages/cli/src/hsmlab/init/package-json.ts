@@ -5,9 +5,15 @@ import type { Project } from './project.ts'
 
 export const PACKAGE_JSON = /^package\.json$/
 
-export const packageManagerOf = ({ folderWith }: Project): 'npm' | 'pnpm' | 'yarn' => {
-  if (folderWith('pnpm-lock.yaml') !== undefined) return 'pnpm'
-  return folderWith('yarn.lock') === undefined ? 'npm' : 'yarn'
+/** The field `packageManager`, without its hash. In a workspace, the top folder has it. */
+export const pinnedManagerOf = ({ readAbove }: Project): string | undefined =>
+  /"packageManager"\s*:\s*"((?:npm|pnpm|yarn)@[\w.-]+)/.exec(readAbove('package.json'))?.[1]
+
+export const packageManagerOf = (project: Project): string => {
+  const pinned = pinnedManagerOf(project)
+  if (pinned !== undefined) return pinned.replace(/@.*/, '')
+  if (project.folderWith('pnpm-lock.yaml') !== undefined) return 'pnpm'
+  return project.folderWith('yarn.lock') === undefined ? 'npm' : 'yarn'
 }
 
 /** The texts in one member of package.json, by name. */

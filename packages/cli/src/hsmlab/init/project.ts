@@ -19,6 +19,8 @@ export interface Project {
   readonly folderWith: (path: string) => string | undefined
   /** The text of the file that `folderWith` finds. It is empty if there is no such file. */
   readonly readNearest: (path: string) => string
+  /** The text of this file in the project's folder and all above it in its repository, the nearest first. */
+  readonly readAbove: (path: string) => string
 }
 
 const FOLDERS_MAX = 500
@@ -63,6 +65,11 @@ export const openProject = (folder: string): Project => {
       const owner = folderWith(path)
       return owner === undefined ? '' : readFileSync(join(owner, path), 'utf8')
     },
+    readAbove: (path) =>
+      foldersFrom(folder)
+        .filter((each) => each.startsWith(repository) && isLinkToFile(join(each, path)))
+        .map((each) => readFileSync(join(each, path), 'utf8'))
+        .join('\n'),
   }
 }
 

@@ -7,6 +7,13 @@ export const PYTHON_FILES = /^(?:pyproject\.toml|setup\.(?:py|cfg)|(?:pytest|tox
 export const PYTHON_TEST = /(?:^|\/)(?:test_[^/]*|[^/]*_test|conftest)\.py$/
 const REQUIREMENTS = /^(?:requirements\/|[^/]*requirements)[^/]*\.txt$/
 
+/** `pattern` finds a binding in the settings or an import. */
+const CLIENTS = [
+  { name: 'PyKCS11', pattern: /\bpykcs11\b/i, file: 'test_pykcs11.py' },
+  { name: 'python-pkcs11', pattern: /python[-_]pkcs11|^\s*(?:import|from) pkcs11\b/im, file: 'test_python_pkcs11.py' },
+]
+const KMS_CLIENT = { name: 'boto3', file: 'test_hsmlab.py' }
+
 const MOTO = `moto mocks nothing under "hsmlab run" or --hsmlab: the calls reach hsmlab instead.
 Tests fail there if they need moto's empty account or a service that hsmlab lacks.
 Keep --hsmlab out of addopts, so that your usual run still uses moto.`
@@ -23,7 +30,10 @@ export const pythonTest = (project: Project): FirstTest => {
     )
   const isUvProject = project.folderWith('uv.lock') !== undefined
   const hasNoPip = isUvProject || /^uv =/m.test(project.readNearest('.venv/pyvenv.cfg'))
-  const install = `pip install ${shellWord(`./${hsmlabIn(project)}`)} pytest boto3`
+  const sources = `${settings}\n${project.read(/\.py$/)}`
+  const client = CLIENTS.find(({ pattern }) => pattern.test(sources)) ?? KMS_CLIENT
+  const hasMocks = /\bmoto\b/.test(settings + tests)
+  const install = `pip install ${shellWord(`./${hsmlabIn(project)}`)} pytest ${client.name}`
   const requirements = project.files.filter((each) => REQUIREMENTS.test(each)).map((each) => ` -r ${shellWord(each)}`)
   const isPackage = project.files.includes('setup.py') || settings.includes('[build-system]')
   const usualCommand = isUvProject ? 'uv run pytest' : 'pytest'
@@ -32,7 +42,7 @@ export const pythonTest = (project: Project): FirstTest => {
   const command = `${usualCommand} --hsmlab ${shellWord(path)}${hasCoverage ? ' --no-cov' : ''}`
   return {
     path,
-    text: template('test_hsmlab.py'),
+    text: template(client.file),
     steps: [
       `Install the plug-in in your virtual environment:\n${hasNoPip ? 'uv ' : ''}${install}`,
       ...stepIf(
@@ -40,7 +50,8 @@ export const pythonTest = (project: Project): FirstTest => {
         "Add node_modules to norecursedirs, so that pytest does not collect hsmlab's examples.",
       ),
     ],
-    notes: stepIf(/\bmoto\b/.test(settings + tests), MOTO),
+    notes: stepIf(hasMocks, MOTO),
+    hasMocks,
     command,
     usualCommand,
     ciSteps: [

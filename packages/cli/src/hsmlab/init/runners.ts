@@ -1,6 +1,7 @@
 import type { RunnerName } from '../program/init-command.ts'
 import type { FirstTest } from './first-test.ts'
 import { GRADLE_FILES, javaTest, POM } from './java-test.ts'
+import { bindingOf } from './node-client.ts'
 import { nodeTest } from './node-test.ts'
 import { hasPackage, PACKAGE_JSON } from './package-json.ts'
 import type { Project } from './project.ts'
@@ -40,6 +41,7 @@ export const RUNNERS: Readonly<Record<RunnerName, Runner>> = {
   'node:test': {
     isUsed: (project) =>
       / --test\b|"@aws-sdk\//.test(project.read(PACKAGE_JSON)) ||
+      bindingOf(project) !== undefined ||
       (hasFile(PACKAGE_JSON)(project) && hasFile(/\.[cm]?[jt]s$/)(project)),
     firstTest: (project, isChosen) => nodeTest(project, 'node:test', isChosen),
   },
