@@ -19,7 +19,10 @@ Tests fail there if they need moto's empty account or a service that hsmlab lack
 Keep --hsmlab out of addopts, so that your usual run still uses moto.`
 
 export const pythonTest = (project: Project): FirstTest => {
-  const [settings, tests] = [project.read(PYTHON_FILES) + project.read(REQUIREMENTS), project.read(PYTHON_TEST)]
+  const [settings, tests] = [
+    `${project.read(PYTHON_FILES)}\n${project.read(REQUIREMENTS)}\n`,
+    project.read(PYTHON_TEST),
+  ]
   // unittest imports every test*.py, and pytest may not be installed.
   const isUnittest = /unittest|django/i.test(settings + tests) && !(settings + tests).includes('pytest')
   const path =
