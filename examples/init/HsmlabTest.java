@@ -45,7 +45,7 @@ class HsmlabTest {
     generator.initialize(2048);
     KeyPair pair = generator.generateKeyPair();
     // For KMS: HSMLAB.inject("aws", Map.of("action", "kms:Encrypt", "error", "KMSInvalidStateException", "times", 1));
-    HSMLAB.inject("call", Map.of("function", "C_Sign", "error", "CKR_DEVICE_ERROR", "times", 1));
+    HSMLAB.inject("call", Map.of("function", "C_SignFinal", "error", "CKR_DEVICE_ERROR", "times", 1));
     byte[] signature = sign(hsm, pair.getPrivate(), "an order".getBytes());
 
     // The JDK's own provider verifies the signature, without the HSM.

@@ -1,4 +1,4 @@
-/** Runs the first test of a Node project with each real PKCS#11 binding, and lints the generated jobs. */
+/** Runs the first test of a project with each real PKCS#11 binding, and lints the generated jobs. */
 
 import { cp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,6 +11,7 @@ import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
+import { firstTestCase } from './init-cases.ts'
 import { makeProject } from './project.ts'
 
 const owner = sharedOwner(test)
@@ -75,6 +76,10 @@ for (const binding of ['pkcs11js', 'graphene-pk11', 'node-webcrypto-p11']) {
     )
   }
 }
+
+for (const runner of ['node:test', 'jest', 'vitest']) test.serial(...firstTestCase(runner, 'no client'))
+test.serial(...firstTestCase('pytest', 'PyKCS11', 'requirements.txt', 'PyKCS11'))
+test.serial(...firstTestCase('maven', "CloudHSM's JCE provider", 'pom.xml', '<artifactId>cloudhsm-jce</artifactId>'))
 
 type Linter = Readonly<{ createLinter: () => Promise<(text: string, path: string) => ReadonlyArray<unknown>> }>
 

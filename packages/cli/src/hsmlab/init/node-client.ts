@@ -22,7 +22,7 @@ export const isInstalled = (project: Project, name: string): boolean =>
 export const bindingOf = (project: Project): string | undefined =>
   BINDINGS.find((name) => dependencyOf(project, name) !== undefined)
 
-/** The package that the test imports. Without one, the test uses the kit's `login()`. */
+/** The package that the test imports. Without one, the test uses a client of hsmlab's own. */
 export const clientOf = (project: Project, runner: NodeRunner): string | undefined => {
   const usesAws = isInstalled(project, KMS_CLIENT) || /"@?aws-(?:sdk|crypto)["/]/.test(project.read(PACKAGE_JSON))
   return bindingOf(project) ?? (usesAws && runner !== 'ava' ? KMS_CLIENT : undefined)
@@ -41,7 +41,7 @@ export const buildSteps = (project: Project): ReadonlyArray<string> =>
 
 export const templateFor = (project: Project, runner: NodeRunner): string => {
   const client = clientOf(project, runner)
-  if (client === undefined) return template(runner === 'ava' ? 'ava.test.js' : 'login.test.js')
+  if (client === undefined) return template(runner === 'ava' ? 'ava.test.js' : 'client.test.js')
   if (client === KMS_CLIENT) return template('hsmlab.test.js')
   return template(runner === 'ava' ? 'pkcs11.ava.test.js' : 'pkcs11.test.js').replace(/.*pkcs11js\.js'\n/, () =>
     template(`${client}.js`).replace('export ', ''),

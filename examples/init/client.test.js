@@ -1,16 +1,17 @@
 import { ok } from 'node:assert'
 import { verify } from 'node:crypto'
 import * as runner from 'node:test'
+import { connect } from 'hsmlab/client'
 import { isolateTests, startCluster } from 'hsmlab/testing'
 
 const started = startCluster()
 isolateTests(started, runner)
 runner.after(async () => (await started).stop())
 
-// Replace this function with your own code. login() is only for tests: code for AWS loads the library at cluster.pkcs11Module.
+// Replace this function with your own code. hsmlab/client is only for tests: code for AWS loads the library at cluster.pkcs11Module.
 const ATTEMPTS = 3
 async function signOrder(order = '') {
-  const hsm = await (await started).login()
+  const hsm = await connect({ socket: (await started).pkcs11Socket, username: 'user1', password: 'password1' })
   const { publicKey, privateKey } = await hsm.generateKeyPair('P-256', { label: 'orders' })
   for (let attempt = 1; ; attempt++) {
     try {
