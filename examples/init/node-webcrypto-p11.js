@@ -12,11 +12,12 @@ export async function openSigner(library = '', pin = '') {
   const findKey = (type = '') => hsm.keyStorage.getItem(names.find((name) => name.startsWith(type)) ?? '')
   const [publicKey, privateKey] = [await findKey('public'), await findKey('private')]
   const publicJwk = { ...(await hsm.subtle.exportKey('jwk', publicKey)) }
+  const algorithm = { name: 'ECDSA', hash: 'SHA-256' }
 
   async function sign(message = '') {
     for (let attempt = 1; ; attempt++) {
       try {
-        return Buffer.from(await hsm.subtle.sign({ name: 'ECDSA', hash: 'SHA-256' }, privateKey, Buffer.from(message)))
+        return Buffer.from(await hsm.subtle.sign(algorithm, privateKey, Buffer.from(message)))
       } catch (error) {
         if (attempt === ATTEMPTS || !String(error).includes('CKR_DEVICE_ERROR')) throw error
         await new Promise((resolve) => setTimeout(resolve, 100 * attempt))
