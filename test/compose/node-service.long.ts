@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises'
+import { chmod, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { copyService, linkDependencies, SERVICE } from '../node/service-setup.ts'
@@ -20,6 +20,7 @@ test("the Node service's image for AWS survives random faults on each route", as
   t.teardown(() => rm(clone, { recursive: true, force: true }))
   const folder = join(clone, SERVICE)
   await linkDependencies(t, folder)
+  await chmod(join(folder, 'test/fixtures.yaml'), 0o644)
 
   // The linked dependencies stand in for the first command, `npm ci`.
   const [, ...commands] = commandsUnder(`${SERVICE}/README.md`, 'Test the image').split('\n')
