@@ -133,7 +133,7 @@ test.serial('incidents are refused with the cause if they cannot say anything ab
     [['incidents', '--docker', '--', 'true'], /Name it with --service/],
     [['incidents', '--service', 'app'], /with --docker/],
     [['incidents', '--docker', '--service', 'app'], /needs a request/],
-    [['incidents', '--docker', '--service', 'app', '--scenario', 'server.yaml'], /not in the container/],
+    [['incidents', '--docker', '--service', 'app', '--request', 'true', '--configure', 'true'], /not in the container/],
     [['incidents', '--reconfigure', '--', 'true'], /--reconfigure needs --configure/],
     [['incidents', '--request', 'http://127.0.0.1:/', '--', 'true'], /in single quotes/],
     [['incidents', '--report', 'retry.py/reports', '--', 'true'], /Cannot create the folder retry\.py/],

@@ -119,6 +119,15 @@ test('every key of the format is classified', (t) => {
   t.deepEqual(keys.toSorted(), Object.keys(KEYS).toSorted())
 })
 
+test("--service replaces the configure command of a file's command, but not that of a container", async (t) => {
+  const [write, setup] = [await writer(t), { hsms: 2, configure: 'configure', reconfigure: true }]
+  const { recipe, notices } = await describe(await write({ setup }), true, { service: 'app' })
+  t.like(right(recipe), { setup: { hsms: 2 }, subject: { configure: undefined, reconfigure: undefined } })
+  t.regex(notices.join(), /--service replaces .* setup\.configure/)
+  const ofContainer = await describe(await write({ setup, program: { service: 'app' } }), true, { service: 'app' })
+  t.is(right(ofContainer.recipe)?.subject.configure, 'configure')
+})
+
 for (const command of ['chaos run', 'chaos explore']) {
   const isRun = command === 'chaos run'
 

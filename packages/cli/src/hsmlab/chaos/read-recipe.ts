@@ -141,6 +141,14 @@ const recipeIn = (
   return recipe
 }
 
+/** A container configures its own client. One file can therefore describe a command on this host, and the same program in an image. */
+const withoutConfigure = (scenario: Scenario, { file }: TypedProgram, warn: Warn): Scenario => {
+  const { configure, reconfigure: _, ...setup } = scenario.setup ?? {}
+  if (configure === undefined || scenario.program?.command === undefined) return scenario
+  warn(`${file}: --service replaces the program of this file, and its setup.configure.`)
+  return { ...scenario, setup }
+}
+
 /** Reads the user's program and its setup from the command line. `undefined`: neither a command nor a scenario is named. */
 export const readRecipe = async (typed: TypedProgram, warn: Warn): AsyncResult<Recipe | undefined> => {
   const { file, flags, acceptsService = false } = typed
@@ -148,7 +156,7 @@ export const readRecipe = async (typed: TypedProgram, warn: Warn): AsyncResult<R
     return invalid('--service names your program. Remove the command after --.')
   const read = file === undefined ? E.right(undefined) : await readDescription(file)
   if (E.isLeft(read)) return read
-  const scenario = read.right
+  const scenario = read.right && flags.service !== undefined ? withoutConfigure(read.right, typed, warn) : read.right
   const service =
     acceptsService && typed.command === undefined ? (flags.service ?? scenario?.program?.service) : undefined
   const command: Command | undefined = service === undefined ? typed.command : ['docker', 'compose', 'start', service]
