@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { execute, NODE } from '@hsmlab/ports/programs'
 import { compile, makeFolder, requireModule, sources } from './support/native.ts'
 
 /** The executable and the arguments, separated by spaces, and the name of the script. */
@@ -12,21 +12,22 @@ const checkNames = async (t: ExecutionContext, cases: ReadonlyArray<Case>): Prom
   const [program, cwd] = [await compile('script-names', ...sources), makeFolder(t)]
   for (const name of ['www', 'server.js', '-dash']) writeFileSync(join(cwd, name), '')
   const input = cases.map(([command]) => `${command.replaceAll(' ', '\t')}\n`).join('')
-  const names = execFileSync(program, { cwd, input, encoding: 'utf8' }).split('\n')
+  writeFileSync(join(cwd, 'commands'), input)
+  const names = (await execute(program, [], { cwd })).stdout.split('\n')
   t.deepEqual(
     cases.flatMap(([command, name], i) => (names[i] === name ? [] : [`${command}: "${names[i]}"`])),
     [],
   )
 }
 
-const outputOf = (option: string): string => execFileSync(process.execPath, [option], { encoding: 'utf8' })
+const outputOf = async (option: string): Promise<string> => (await execute(NODE, [option])).stdout
 
 const WITHOUT_SCRIPT = new Set(['-e', '--eval', '-p', '--print', '--run', '--snapshot-blob', '--vfs-load'])
 /** The help lists these aliases with --config-file, but they leave the next argument alone. */
 const WITHOUT_VALUE = new Set(['--experimental-config-file', '--experimental-default-config-file'])
 
 test('every option in the help of the running Node is skipped, together with its value', async (t) => {
-  const cases = [...outputOf('--help').matchAll(/^ {2}((?:--?\w[\w.-]*(?:, )?)+)(=?)/gm)].flatMap(
+  const cases = [...(await outputOf('--help')).matchAll(/^ {2}((?:--?\w[\w.-]*(?:, )?)+)(=?)/gm)].flatMap(
     ([, names = '', sign]) =>
       names.split(', ').flatMap((option): ReadonlyArray<Case> => {
         const name = WITHOUT_SCRIPT.has(option) ? '' : 'app.js'
@@ -41,7 +42,7 @@ test('every option in the help of the running Node is skipped, together with its
 })
 
 test('every option of V8 is skipped', async (t) => {
-  const options = [...outputOf('--v8-options').matchAll(/^ {2}(--[\w-]+) \(.*\n +type: (\w+)/gm)]
+  const options = [...(await outputOf('--v8-options')).matchAll(/^ {2}(--[\w-]+) \(.*\n +type: (\w+)/gm)]
   t.true(options.length > 500)
   await checkNames(
     t,

@@ -1,4 +1,4 @@
-/* Prints the script of each command line of the standard input. Tabs separate the executable and the arguments. */
+/* Prints the script of each command line in the file `commands`. Tabs separate the executable and the arguments. */
 #include <stdio.h>
 
 #include "../../native/script.h"
@@ -6,6 +6,7 @@
 
 int main(void) {
   static char line[PATH_ROOM];
+  if (freopen("commands", "r", stdin) == NULL) return 1;
   while (fgets(line, sizeof line, stdin) != NULL) {
     size_t length = strlen(line), start = strcspn(line, "\t") + 1;
     for (size_t i = 0; i < length; i++)
