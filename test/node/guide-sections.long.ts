@@ -10,13 +10,34 @@ import { followGuide, GUIDE, hasValidToken, withPkcs11Provider } from './guide-s
 
 const URL_SECTION = 'Use a pkcs11: URL'
 
+/** Prints whether a handshake has stopped the event loop for most of the HSM's delay. */
+const SLOW_HANDSHAKE = `$ hsmlab chaos call C_Sign --latency 2s --times 1
+$ cat > handshake.mjs <<'END'
+import { readFileSync } from 'node:fs'
+import { monitorEventLoopDelay } from 'node:perf_hooks'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { connect, createServer } from 'node:tls'
+import { once } from 'node:events'
+const server = createServer({ key: readFileSync('server.key'), cert: readFileSync('server.crt') })
+await once(server.listen(0, '127.0.0.1'), 'listening')
+const delay = monitorEventLoopDelay()
+delay.enable()
+await sleep(100)
+await once(connect({ ...server.address(), host: '127.0.0.1', servername: 'localhost', ca: readFileSync('ca.crt') }), 'secureConnect')
+await sleep(100)
+console.log('blocked:', delay.max > 1.5e9)
+process.exit()
+END
+$ node --openssl-config=hsm.cnf handshake.mjs
+blocked: true`
+
 test("with npm's latest packages, a CA key issues a certificate that OpenSSL and curl accept", async (t) => {
   const instance = await startInstance(t, { args: ['--strict'] })
   await followGuide(t, instance, ['Issue a certificate and serve HTTPS'], {
     tools: ['openssl', 'curl', 'npm'],
     ports: [8443],
     preparation: `echo {} > package.json; npm() { NODE_EXTRA_CA_CERTS='${NODE_EXTRA_CA_CERTS ?? ''}' command npm "$@"; }`,
-    checks: '$ openssl verify -check_ss_sig -CAfile ca.crt ca.crt\nca.crt: OK',
+    checks: `$ openssl verify -check_ss_sig -CAfile ca.crt ca.crt\nca.crt: OK\n${SLOW_HANDSHAKE}`,
   })
 })
 

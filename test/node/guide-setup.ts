@@ -1,5 +1,5 @@
 import { createPublicKey, verify } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
+import { copyFile, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
@@ -11,12 +11,13 @@ import { type CommandResult, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
 export const GUIDE = 'docs/guides/node.md'
-export const FIRST_SECTION = 'Sign a JWT'
+const FIRST_SECTION = 'Sign a JWT'
 
 /** The project of a reader who has followed the guide. */
-export type GuideProject = Readonly<{
+type GuideProject = Readonly<{
   folder: string
-  env: NodeJS.ProcessEnv
+  /** Copies a file of `guide-programs` into the project. */
+  copy: (name: string) => Promise<void>
   /** Runs shell commands with the guide's variables. */
   type: (lines: string) => Promise<CommandResult>
 }>
@@ -48,7 +49,9 @@ export const followGuide = async (
   const env = { ...instance.env, OPENSSL_MODULES, CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: PIN }
   const type: GuideProject['type'] = (lines) =>
     run(toolOf(t, 'bash'), ['-ec', `${PROGRAMS_ON_PATH}\n${lines}`], { cwd: folder, env })
-  return { folder, env, type }
+  const copy: GuideProject['copy'] = (name) =>
+    copyFile(join(import.meta.dirname, 'guide-programs', name), join(folder, name))
+  return { folder, copy, type }
 }
 
 /** Whether `output` has an ES256 token that `jwt.pub` verifies, in this process and without jose or a provider. */

@@ -1,5 +1,3 @@
-import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import test from 'ava'
 import { startInstance } from '../support/instance.ts'
 import { followGuide, hasValidToken } from './guide-setup.ts'
@@ -21,7 +19,7 @@ const SLIPS: ReadonlyArray<readonly [slip: string, commands: string, result: Reg
   ['no PIN', `unset CLOUDHSM_PIN; ${NODE} sign.mjs`, /CLOUDHSM_PIN is not set[^]*cause[^]*CloudHSM cannot sign/],
   ['a wrong PIN', `CLOUDHSM_PIN=user1:wrong-password ${NODE} sign.mjs`, /CKR_PIN_INCORRECT/],
   ['a worker thread', `${NODE} -e "new worker_threads.Worker('./sign.mjs')"`, VALID],
-  ['fork', `echo "require('child_process').fork('sign.mjs')" > fork.cjs; ${NODE} fork.cjs`, VALID],
+  ['fork', `${NODE} -e "child_process.fork('sign.mjs')"`, VALID],
   ['another child', `${NODE} -e "child_process.execFileSync('node', ['sign.mjs'])"`, NOT_LOADED],
   [
     'a child with NODE_OPTIONS',
@@ -53,30 +51,53 @@ test('each slip of a reader gives a valid signature or an error with its cause',
   }
 })
 
-/** Signs in the whole thread pool before and after each command, and prints the distinct results. */
-const KEEP_SIGNING = `
-import { execSync } from 'node:child_process'
-import { createPrivateKey, sign, verify } from 'node:crypto'
-import { readFileSync } from 'node:fs'
-import { promisify } from 'node:util'
-const [key, publicKey, data] = [createPrivateKey(readFileSync('jwt.key')), readFileSync('jwt.pub'), Buffer.from('data')]
-const attempt = () => promisify(sign)('sha256', data, key).then((made) => verify('sha256', data, publicKey, made) ? 'valid' : 'invalid', () => 'error')
-for (const command of ['true', ...process.argv.slice(2)]) {
-  execSync(command)
-  console.log([...new Set(await Promise.all(Array.from({ length: 16 }, attempt)))].join())
-}
-`
-
 test('a running program signs again after a restart, and never with the key of a new cluster', async (t) => {
   const project = await followGuide(t, await startInstance(t))
   if (project === undefined) return
-  await writeFile(join(project.folder, 'keep.mjs'), KEEP_SIGNING)
+  await project.copy('keep-signing.mjs')
   const up = 'hsmlab up --detach --port 0 --console-port 0'
   const own = 'export HSMLAB_DATA=$PWD/own'
   t.teardown(() => project.type(`${own}; hsmlab down`))
   const renew = `hsmlab down && rm -r own && ${up} && sh make-key.sh jwt`
-  const { stdout, text } = await project.type(
-    `${own}; { ${up}; sh make-key.sh jwt; } >&2; ${NODE} keep.mjs 'hsmlab down' '${up}' '${renew}'`,
-  )
+  const { stdout, text } = await project.type(`${own}; { ${up}; sh make-key.sh jwt; } >&2
+    coproc ${NODE} keep-signing.mjs
+    for step in true 'hsmlab down' '${up}' '${renew}'; do
+      sh -c "$step" >&2; echo >&"\${COPROC[1]}"; read -r result <&"\${COPROC[0]}"; echo "$result"
+    done`)
   t.is(stdout.toString(), 'valid\nerror\nvalid\nerror\n', text)
+})
+
+test('with the encoding reference-pem, sign gives an invalid signature unless the provider is loaded', async (t) => {
+  const project = await followGuide(t, await startInstance(t))
+  if (project === undefined) return
+  const signature = "crypto.sign('sha256', Buffer.of(1), fs.readFileSync('jwt.key'))"
+  const isValid = `crypto.verify('sha256', Buffer.of(1), fs.readFileSync('jwt.pub'), ${signature})`
+  await project.type('grep -e -reference-pem make-key.sh | sed s/cloudhsm-reference/reference/ | sh -s jwt')
+  t.is((await project.type(`${NODE} -p "${isValid}"; node -p "${isValid}"`)).text, 'true\nfalse\n')
+})
+
+test('only a synchronous signature blocks the event loop, and only Node repeats a failed call', async (t) => {
+  const project = await followGuide(t, await startInstance(t))
+  if (project === undefined) return
+  await project.copy('during-faults.mjs')
+  await project.type(
+    "sed 's/ec --curve secp256r1/rsa --modulus-size-bits 2048 --public-exponent 65537/' make-key.sh | sh -s rsa",
+  )
+  const [slow, failing] = ['--latency 1s --times 1', '--error CKR_DEVICE_ERROR --times']
+  const cases = [
+    [slow, 'jose', 'signed, timer fired'],
+    [slow, 'callback', 'signed, timer fired'],
+    [slow, 'synchronous', 'signed, timer waiting'],
+    [`${failing} 1`, 'stream', 'CloudHSM cannot sign'],
+    [`${failing} 2`, 'jose', 'CloudHSM cannot sign'],
+    [`${failing} 1`, 'jose', 'signed'],
+    [`${failing} 1`, 'jose RS256 rsa', 'signed'],
+    [`${failing} 1`, 'jose PS256 rsa', 'signed'],
+  ] as const
+  for (const [fault, args, result] of cases) {
+    const { stdout, text } = await project.type(
+      `hsmlab chaos call C_Sign ${fault} >&2; ${NODE} during-faults.mjs ${args}`,
+    )
+    t.true(stdout.toString().startsWith(result), `${args}\n${text}`)
+  }
 })
