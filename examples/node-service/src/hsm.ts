@@ -66,19 +66,13 @@ type Attempt = Readonly<{ handles: Handles; signal: AbortSignal }>
 /** A process can have one `Hsm` at a time, because all users of a PKCS#11 library share its state. */
 export class Hsm {
   readonly #options: HsmOptions
-  readonly #threads: Worker[]
-  readonly #idle: Worker[]
+  readonly #threads: Worker[] = []
+  readonly #idle: Worker[] = []
   readonly #waiting = new Set<(thread: Worker) => void>()
   #login: Promise<Handles> | undefined
 
   constructor(options: HsmOptions) {
-    const { library, pin, sessions = 4 } = options
     this.#options = options
-    this.#threads = Array.from(
-      { length: sessions },
-      () => new Worker(import.meta.filename, { workerData: { hsmThread: { library, pin } } }),
-    )
-    this.#idle = [...this.#threads]
   }
 
   /** Signs with ECDSA and SHA-256. The signature is `r` and `s`, which `node:crypto` calls `ieee-p1363`. */
@@ -132,7 +126,7 @@ export class Hsm {
 
   /** Call this after the last method has returned. */
   async close(): Promise<void> {
-    if (this.#idle.length === this.#threads.length) await this.#call('finalize', [])
+    if (this.#login && this.#idle.length === this.#threads.length) await this.#call('finalize', [])
     await Promise.all(this.#threads.map((thread) => thread.terminate()))
   }
 
@@ -206,7 +200,7 @@ export class Hsm {
     signal?: AbortSignal,
   ): Promise<ReturnType<Calls[Name]>> {
     signal?.throwIfAborted()
-    const thread = this.#idle.pop() ?? (await this.#waitForThread(signal))
+    const thread = this.#idle.pop() ?? this.#startThread() ?? (await this.#waitForThread(signal))
     thread.postMessage({ name, args } satisfies Request, [])
     const [reply] = (await once(thread, 'message')) as [Reply]
     const [next] = this.#waiting
@@ -214,6 +208,14 @@ export class Hsm {
     else this.#idle.push(thread)
     if ('value' in reply) return reply.value as ReturnType<Calls[Name]>
     throw reply.code === p11.CKR_OK ? new Error(reply.message) : new p11.Pkcs11Error(reply.message, reply.code)
+  }
+
+  #startThread(): Worker | undefined {
+    const { library, pin, sessions = 4 } = this.#options
+    if (this.#threads.length >= sessions) return undefined
+    const thread = new Worker(import.meta.filename, { workerData: { hsmThread: { library, pin } } })
+    this.#threads.push(thread)
+    return thread
   }
 
   async #waitForThread(signal?: AbortSignal): Promise<Worker> {
