@@ -42,7 +42,7 @@ export const firstTestCase = (runner: string, client: string, file = 'package.js
   const { tool, run } = KITS[runner]!
   return [
     `the first test for ${runner} with ${client} passes, fails without its retry, and reports a fault that hits nothing`,
-    async (t) => {
+    async (t: ExecutionContext) => {
       if (!hasTools(t, 'cloudhsm-jce.jar', 'boto3', ...(tool ? [tool] : []))) return
       const project = await makeProject(t, {
         PYTHONPATH: `${join(root, 'packages/testing/pytest')}:${toolOf(t, 'boto3')}`,
