@@ -260,7 +260,8 @@ function createCalls(library: p11.PKCS11, pin: string, session: () => Buffer) {
     try {
       for (let keys; (keys = library.C_FindObjects(session(), 100)).length > 0;) found.push(...keys)
     } finally {
-      library.C_FindObjectsFinal(session())
+      // An error may have ended the search already.
+      ignoring([p11.CKR_OPERATION_NOT_INITIALIZED], () => library.C_FindObjectsFinal(session()))
     }
     // A search without a login succeeds, and finds nothing.
     if (library.C_GetSessionInfo(session()).state !== CKS_RW_USER_FUNCTIONS) {
