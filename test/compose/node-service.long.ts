@@ -24,7 +24,9 @@ test("the Node service's image for AWS survives random faults on each route", as
 
   // The linked dependencies stand in for the first command, `npm ci`.
   const [, ...commands] = commandsUnder(`${SERVICE}/README.md`, 'Test the image').split('\n')
-  const output = await terminal.type(folder, commands.join('\n'))
-  t.log(output.slice(-6000))
-  t.is(output.match(/: PASSED/g)?.length, 4, output)
+  const output = await terminal.type(folder, commands.join('\n').replace(/^hsmlab .*/m, '$& || echo "exit $?"'))
+  const verdicts = output.slice(output.indexOf('random-')).replaceAll(/^ +\|.*\n/gm, '')
+  t.log(verdicts.match(/^random-.*|The faults hit.*|made \d+ calls.*/gm)?.join('\n'))
+  t.regex(verdicts, /4 scenarios: 4 passed/)
+  t.notRegex(verdicts, /^exit \d/m)
 })

@@ -1,4 +1,4 @@
-import { type FaultName, printedName } from '@hsmlab/operator-api'
+import { type Fault, type FaultName, printedName } from '@hsmlab/operator-api'
 import { servicesOf } from './disturbances.ts'
 import type { Evidence } from './evidence.ts'
 
@@ -6,6 +6,9 @@ import type { Evidence } from './evidence.ts'
 const RECORDERS = ['proxy', 'region']
 
 export const stopsService = (fault: FaultName): boolean => fault === 'kill-service' || fault === 'restart-service'
+
+export const stopsRecorder = (fault: Fault): boolean =>
+  stopsService(fault.fault) && servicesOf(fault).some((name) => RECORDERS.includes(name))
 
 /** Says why the recording may lack calls. An outage from outside counts, because its record does not show whether the process has ended. */
 export const recordingLoss = ({

@@ -28,6 +28,7 @@ import { finalState } from './final-state.ts'
 import { holdCall } from './hold-call.ts'
 import { loadTarget } from './load-target.ts'
 import { requireOneCluster } from './one-cluster.ts'
+import { recordInParts } from './record-in-parts.ts'
 import { notRun, prepareInstance, requireOwnSettings, runSetup, untilSteady } from './prepare.ts'
 import { testRecovery, untilServicesWork } from './recovery.ts'
 import type { IncidentObserver, IncidentStage, SearchPort } from './search-port.ts'
@@ -240,7 +241,7 @@ const runPhases = async (
     places.aimAtSessionKeys(status.right)
   }
 
-  const stopRecording = await instance.record()
+  const recorded = await recordInParts(instance)
   clock.begin()
   phase('load')
   const watching = watch(instance, clock.now, emit, follow, watchEnd.signal, duration)
@@ -266,6 +267,7 @@ const runPhases = async (
     alarms,
     holdCall: hold,
     toleratesLateTargets: scenario.assertions?.some(({ _tag }) => _tag === 'recovers') === true,
+    prepareFor: isAimed ? recorded.prepareFor : undefined,
     beforeFault,
     now: clock.now,
     fromWall: clock.fromWall,
@@ -281,7 +283,7 @@ const runPhases = async (
   await loads
   const observedEnd = (await observer?.afterLoad()) ?? E.right(undefined)
   if (observer !== undefined && subject !== undefined) endedAt = clock.now()
-  const recording = await stopRecording()
+  const recording = await recorded.stop()
   const recovery = await recoveryOf(stage, instance, load)
   if (observer === undefined && scenario.check !== undefined) await checkAfterHealing(stage, emit)
   await stopAll()

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { seconds } from '@hsmlab/html-report'
-import { faultArguments, placesNamedBy, printedName, type Problem } from '@hsmlab/operator-api'
+import { type Fault, faultArguments, placesNamedBy, printedName, type Problem } from '@hsmlab/operator-api'
 import { retriesText } from '../evaluate/format.ts'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, Step } from '../file/steps.ts'
@@ -36,6 +36,8 @@ export type TimelineDeps = Readonly<{
   holdCall?: HoldCall | undefined
   /** The assertion `recovers` decides whether a target is back in time, so a late one is only reported. */
   toleratesLateTargets?: boolean
+  /** Runs before a fault waits for its call. */
+  prepareFor?: ((fault: Fault) => Promise<void>) | undefined
   /** Runs just before each fault. */
   beforeFault?: (() => Promise<void>) | undefined
   now: () => number
@@ -169,6 +171,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     const fault = await places.fault(symbolic)
     if (E.isLeft(fault)) return problem(fault.left.message)
     const text = faultArguments(fault.right)
+    await deps.prepareFor?.(fault.right)
     // Of several HSMs, the last one gets the call. A retry would otherwise find the others still there.
     const release = isLast && step.at !== lastFaultAt ? await holdCall?.(fault.right) : undefined
     if (isLast) lastFaultAt = step.at
