@@ -52,8 +52,9 @@ const P256 = Buffer.from('06082a8648ce3d030107', 'hex')
 const IV_BYTES = 12
 const TAG_BYTES = 16
 
-/** The PKCS#11 return value of an error. */
-const codeOf = (error: unknown): number => (error instanceof p11.Pkcs11Error ? error.code : p11.CKR_OK)
+/** The PKCS#11 return value of an error, or CKR_OK. pkcs11js 2.1 throws a plain Error from C_FindObjects, with the value in its message. */
+const codeOf = (error: unknown): number =>
+  (error instanceof p11.Pkcs11Error ? error : new p11.Pkcs11Error((error as Error).message)).code
 
 type Handle = Uint8Array
 /** The keys that have been found since the last login. */
