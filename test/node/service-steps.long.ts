@@ -28,14 +28,14 @@ const STEPS: Readonly<Record<string, Step>> = {
     finding: /incident\/throttled/,
   },
   'the retry of a failed login': {
-    from: '!handles || ',
-    to: '',
+    from: 'result.catch(() => this.forget(result))',
+    to: 'result.catch(() => {})',
     gate: incident('mass-start'),
     finding: /incident\/mass-start/,
   },
   'the cache of handles': {
-    from: 'return handles.getOrInsertComputed',
-    to: 'return new Map().getOrInsertComputed',
+    from: 'handles.getOrInsertComputed',
+    to: 'new Map().getOrInsertComputed',
     gate: incident('one-hsm-left'),
     finding: /incident\/one-hsm-left/,
   },
@@ -46,8 +46,8 @@ const STEPS: Readonly<Record<string, Step>> = {
     finding: /no-recovery\/sessions/,
   },
   'the new login': {
-    from: ' || LOST_LOGIN.includes(code)',
-    to: '',
+    from: 'this.#login.forget(login)',
+    to: 'void 0',
     gate: search('login', 'C_Sign'),
     finding: /no-recovery\/login/,
   },
@@ -69,11 +69,17 @@ const STEPS: Readonly<Record<string, Step>> = {
     gate: ownTest('hsm', 'leaves one pair'),
     finding: /2 !== 1/,
   },
-  'the shared login': {
-    from: 'this.#login ??= ',
-    to: 'this.#login = ',
+  'the final refusal of a wrong password': {
+    from: 'if (this.#loginRefusal)',
+    to: 'if (false)',
     gate: ownTest('hsm', 'wrong password'),
     finding: /login-refused/,
+  },
+  'the new attempt after a shared call has hung': {
+    from: 'addAbortListener(signal, () => this.forget(result))',
+    to: 'addAbortListener(signal, () => {})',
+    gate: ownTest('hsm', 'never returns'),
+    finding: /unavailable for 3000 ms/,
   },
   'the time limit': {
     from: 'Promise.race([expired, repeat()])',

@@ -5,8 +5,8 @@
  * threads, which load this file too. Each thread has one session. The login and the key handles belong to the process, so the main thread
  * keeps them, and decides what to repeat.
  */
-import { createHash, createPublicKey, type KeyObject, randomBytes } from 'node:crypto'
-import { once } from 'node:events'
+import { createHash, createPublicKey, type KeyObject, randomBytes, verify } from 'node:crypto'
+import { addAbortListener, once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type MessagePort, parentPort, Worker, workerData } from 'node:worker_threads'
 import p11 from 'pkcs11js'
@@ -24,7 +24,7 @@ export type HsmOptions = Readonly<{
   timeoutMillis?: number
 }>
 
-/** CloudHSM allows several keys with one label. The id, in hexadecimal, tells them apart. */
+/** CloudHSM allows several keys with one label. The id, in hexadecimal, tells them apart. `cloudhsm-cli` leaves it empty by default. */
 export type KeyName = Readonly<{ label: string; id?: string }>
 export type PublicKey = Required<KeyName> & Readonly<{ key: KeyObject }>
 export type Encrypted = Readonly<{ iv: Uint8Array; ciphertext: Uint8Array; tag: Uint8Array }>
@@ -58,11 +58,29 @@ const codeOf = (error: unknown): number =>
 
 type Handle = Uint8Array
 /** The keys that have been found since the last login. */
-type Handles = Map<string, Promise<Handle>>
+type Handles = Map<string, SharedCall<Handle>>
 type Calls = ReturnType<typeof createCalls>
 type Request = Readonly<{ name: keyof Calls; args: unknown[] }>
 type Reply = Readonly<{ value: unknown } | { message: string; code: number }>
 type Attempt = Readonly<{ handles: Handles; signal: AbortSignal }>
+
+/** Keeps the result of a call for all callers. A call that fails, or still hangs at its first caller's deadline, is made again. */
+class SharedCall<T> {
+  #result: Promise<T> | undefined
+
+  get(signal: AbortSignal, call: () => Promise<T>): Promise<T> {
+    if (this.#result) return this.#result
+    const result = (this.#result = call())
+    const listener = addAbortListener(signal, () => this.forget(result))
+    void result.catch(() => this.forget(result)).finally(() => listener[Symbol.dispose]())
+    return result
+  }
+
+  /** Another caller may have replaced this result already. */
+  forget(result: Promise<T>): void {
+    if (this.#result === result) this.#result = undefined
+  }
+}
 
 /** A process can have one `Hsm` at a time, because all users of a PKCS#11 library share its state. */
 export class Hsm {
@@ -70,7 +88,10 @@ export class Hsm {
   readonly #threads: Worker[] = []
   readonly #idle: Worker[] = []
   readonly #waiting = new Set<(thread: Worker) => void>()
-  #login: Promise<Handles> | undefined
+  readonly #login = new SharedCall<Handles>()
+  readonly #generations = new Map<string, Promise<void>>()
+  readonly #testedPairs = new Set<string>()
+  #loginRefusal: HsmError | undefined
 
   constructor(options: HsmOptions) {
     this.#options = options
@@ -100,16 +121,20 @@ export class Hsm {
     })
   }
 
-  /** Generates a P-256 pair, unless one has this label. A failed generation may have created the pair, so each attempt searches first. */
+  /**
+   * Generates a P-256 pair, unless the user has one with this label. A failed generation may have created the pair, so each attempt searches
+   * first. CloudHSM has no locks: two processes that do this at once each create a pair, with its own id.
+   */
   ensureKeyPair(label: string): Promise<void> {
-    return this.#retry(async ({ signal }) => {
-      if ((await this.#call('find', [p11.CKO_PUBLIC_KEY, { label }], signal)).length > 0) return
-      const name = { label, id: randomBytes(16).toString('hex') }
-      await this.#logUse(name, 'generate', this.#call('generateKeyPair', [name], signal))
-    })
+    return this.#generations.getOrInsertComputed(label, () =>
+      this.#retry(async ({ signal }) => {
+        if ((await this.#call('find', [p11.CKO_PRIVATE_KEY, { label }], signal)).length > 0) return
+        const name = { label, id: randomBytes(16).toString('hex') }
+        await this.#logUse(name, 'generate', this.#call('generateKeyPair', [name], signal))
+      }).finally(() => this.#generations.delete(label)),
+    )
   }
 
-  /** The private key goes first, so that an interrupted deletion leaves a key that `listPublicKeys` still returns. */
   deleteKeyPair(name: Required<KeyName>): Promise<void> {
     return this.#retry(async ({ signal }) => {
       for (const keyClass of [p11.CKO_PRIVATE_KEY, p11.CKO_PUBLIC_KEY]) {
@@ -120,15 +145,44 @@ export class Hsm {
     })
   }
 
-  /** Lists the user's public P-256 keys. */
-  listPublicKeys(): Promise<PublicKey[]> {
-    return this.#retry(({ signal }) => this.#call('listPublicKeys', [], signal))
+  /**
+   * Lists the P-256 pairs whose label has this prefix. A search also finds the public keys of all other users, so each pair must sign a test
+   * message once. That also finds its handle, which then works even if only one HSM is left.
+   */
+  async listKeyPairs(labelPrefix: string): Promise<PublicKey[]> {
+    const pairs = new Map<string, PublicKey>()
+    for (const pair of await this.#retry(({ signal }) => this.#call('listPublicKeys', [labelPrefix], signal))) {
+      const identity = JSON.stringify([pair.label, pair.id, pair.key.export({ format: 'jwk' })])
+      if (this.#testedPairs.has(identity) || (await this.#canSign(pair))) pairs.set(identity, pair)
+      if (pairs.has(identity)) this.#testedPairs.add(identity)
+    }
+    return [...pairs.values()]
   }
 
   /** Call this after the last method has returned. */
   async close(): Promise<void> {
-    if (this.#login && this.#idle.length === this.#threads.length) await this.#call('finalize', [])
+    if (this.#idle.length > 0 && this.#idle.length === this.#threads.length) await this.#call('finalize', [])
     await Promise.all(this.#threads.map((thread) => thread.terminate()))
+  }
+
+  async #canSign({ key, ...name }: PublicKey): Promise<boolean> {
+    const message = Buffer.from(`self-test ${randomBytes(16).toString('hex')}`)
+    try {
+      return verify('sha256', message, { key, dsaEncoding: 'ieee-p1363' }, await this.sign(name, message))
+    } catch (error) {
+      if (error instanceof HsmError && error.kind === 'no-such-key') return false
+      throw error
+    }
+  }
+
+  /** A few attempts with a wrong password lock the user, so a refusal is final. */
+  async #logIn(): Promise<Handles> {
+    if (this.#loginRefusal) throw this.#loginRefusal
+    await this.#call('logIn', []).catch((error: Error) => {
+      if (!WRONG_PIN.includes(codeOf(error))) throw error
+      throw (this.#loginRefusal = new HsmError('login-refused', `The login was refused: ${error.message}`))
+    })
+    return new Map()
   }
 
   /** Repeats the work with backoff and jitter, and replaces only what an error says is lost. */
@@ -140,8 +194,7 @@ export class Hsm {
 
     const repeat = async (): Promise<T> => {
       for (let pauseMillis = 50; ; pauseMillis = Math.min(2 * pauseMillis, 1000)) {
-        // All callers share one login, so a wrong password costs one of the user's five attempts.
-        const login = (this.#login ??= this.#call('logIn', []).then((): Handles => new Map()))
+        const login = this.#login.get(signal, () => this.#logIn())
         let handles: Handles | undefined
         try {
           handles = await login
@@ -149,8 +202,7 @@ export class Hsm {
         } catch (error) {
           if (!(error instanceof p11.Pkcs11Error)) throw error
           const { code, message } = error
-          if (WRONG_PIN.includes(code)) throw new HsmError('login-refused', `The login was refused: ${message}`)
-          if ((!handles || LOST_LOGIN.includes(code)) && this.#login === login) this.#login = undefined
+          if (LOST_LOGIN.includes(code)) this.#login.forget(login)
           if (LOST_HANDLES.includes(code)) handles?.clear()
           if (code === p11.CKR_ENCRYPTED_DATA_INVALID) throw new HsmError('invalid-ciphertext', message)
           if (!TRANSIENT.includes(code)) throw new HsmError('refused', `CloudHSM refused the call: ${message}`)
@@ -170,18 +222,13 @@ export class Hsm {
   }
 
   /** Searches once for each key. While only one HSM is left, a handle from before works, and the result of a new search does not. */
-  #findKey({ handles }: Attempt, keyClass: number, name: KeyName): Promise<Handle> {
-    const cacheKey = JSON.stringify([keyClass, name.label, name.id])
-    return handles.getOrInsertComputed(cacheKey, async () => {
-      try {
-        const [key, ...others] = await this.#call('find', [keyClass, name])
-        if (!key) throw new HsmError('no-such-key', `The crypto user has no key with the label ${name.label}.`)
-        if (others.length > 0) throw new HsmError('refused', `Several keys have the label ${name.label}.`)
-        return key
-      } catch (error) {
-        handles.delete(cacheKey)
-        throw error
-      }
+  #findKey({ handles, signal }: Attempt, keyClass: number, name: KeyName): Promise<Handle> {
+    const search = handles.getOrInsertComputed(JSON.stringify([keyClass, name.label, name.id]), () => new SharedCall())
+    return search.get(signal, async () => {
+      const [key, ...others] = await this.#call('find', [keyClass, name])
+      if (!key) throw new HsmError('no-such-key', `The crypto user has no key with the label ${name.label}.`)
+      if (others.length > 0) throw new HsmError('refused', `Several keys have the label ${name.label}.`)
+      return key
     })
   }
 
@@ -248,7 +295,7 @@ function ignoring(codes: number[], call: () => void): void {
 function createCalls(library: p11.PKCS11, pin: string, session: () => Buffer) {
   const toTemplate = ({ label, id }: KeyName): p11.Template => [
     { type: p11.CKA_LABEL, value: label },
-    ...(id ? [{ type: p11.CKA_ID, value: Buffer.from(id, 'hex') }] : []),
+    ...(id === undefined ? [] : [{ type: p11.CKA_ID, value: Buffer.from(id, 'hex') }]),
   ]
   const gcm = (iv: Buffer): p11.Mechanism => {
     const parameter: p11.AesGCM = { type: p11.CK_PARAMS_AES_GCM_v240, iv, ivBits: 8 * IV_BYTES, tagBits: 8 * TAG_BYTES }
@@ -282,7 +329,7 @@ function createCalls(library: p11.PKCS11, pin: string, session: () => Buffer) {
     find: (keyClass: number, name: KeyName): Handle[] =>
       search([{ type: p11.CKA_CLASS, value: keyClass }, ...toTemplate(name)]),
 
-    listPublicKeys: (): PublicKey[] =>
+    listPublicKeys: (labelPrefix: string): PublicKey[] =>
       search([
         { type: p11.CKA_CLASS, value: p11.CKO_PUBLIC_KEY },
         { type: p11.CKA_KEY_TYPE, value: p11.CKK_EC },
@@ -291,7 +338,7 @@ function createCalls(library: p11.PKCS11, pin: string, session: () => Buffer) {
         const [label, id, curve, point] = library
           .C_GetAttributeValue(session(), handle, types)
           .map((each) => each.value)
-        if (!label || !id || !point || !curve?.equals(P256)) return []
+        if (!label?.toString().startsWith(labelPrefix) || !id || !point || !curve?.equals(P256)) return []
         const [x, y] = [point.subarray(-64, -32).toString('base64url'), point.subarray(-32).toString('base64url')]
         const key = createPublicKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', x, y } })
         return [{ label: label.toString(), id: id.toString('hex'), key }]

@@ -2,7 +2,7 @@
  * Issues JWTs, and rotates their keys. The HSMs hold the only state, so any number of replicas agree: a key's label has the time of its
  * creation, and that time decides when the key is used and deleted.
  */
-import { randomUUID, verify } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { type Hsm, HsmError, type PublicKey } from './hsm.ts'
 
 const MINUTE = 60_000
@@ -24,8 +24,6 @@ export class Tokens {
   readonly #issuer: string
   /** Oldest first. */
   #keys: SigningKey[] = []
-  /** The ids of the keys whose signature this process has verified. */
-  readonly #tested = new Set<string>()
   /** The time in the label of a key that is still to be created. */
   #rotationTime: number | undefined
   #maintenance: Promise<void> | undefined
@@ -82,31 +80,15 @@ export class Tokens {
     }
   }
 
-  /** Reads the keys, and tests those that will sign. Their handles then work even if only one HSM is left by that time. */
   async load(): Promise<void> {
-    this.#keys = (await this.#hsm.listPublicKeys())
+    this.#keys = (await this.#hsm.listKeyPairs('jwt-'))
       .map((key) => ({ ...key, activeFrom: Date.parse(LABEL.exec(key.label)?.[1] ?? '') + PUBLISH_MILLIS }))
       .filter(({ id, activeFrom }) => id !== '' && !Number.isNaN(activeFrom))
       .toSorted((a, b) => a.activeFrom - b.activeFrom || a.id.localeCompare(b.id))
-    for (const key of this.#keys.toReversed()) {
-      if (!this.#tested.has(key.id) && (await this.#canSign(key))) this.#tested.add(key.id)
-      if (this.#tested.has(key.id) && key.activeFrom <= Date.now()) break
-    }
-  }
-
-  async #canSign(key: SigningKey): Promise<boolean> {
-    const message = Buffer.from('self-test')
-    try {
-      return verify('sha256', message, { key: key.key, dsaEncoding: 'ieee-p1363' }, await this.#hsm.sign(key, message))
-    } catch (error) {
-      if (error instanceof HsmError && error.kind === 'no-such-key') return false
-      throw error
-    }
   }
 
   /** The first key of a new deployment signs at once. */
   #findSigningKey(): SigningKey | undefined {
-    const usable = this.#keys.filter(({ id }) => this.#tested.has(id))
-    return usable.findLast(({ activeFrom }) => activeFrom <= Date.now()) ?? usable[0]
+    return this.#keys.findLast(({ activeFrom }) => activeFrom <= Date.now()) ?? this.#keys[0]
   }
 }

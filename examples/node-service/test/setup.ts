@@ -16,6 +16,13 @@ export async function heal(): Promise<void> {
   await promisify(execFile)('hsmlab', ['chaos', 'heal'])
 }
 
+export async function generateWithCli(pin: string, label: string, id?: string): Promise<void> {
+  const attributes = id ? `--public-attributes id=${id} --private-attributes id=${id}` : '--private-attributes'
+  const command = `key generate-asymmetric-pair ec --curve secp256r1 --public-label ${label} --private-label ${label}`
+  const env = { ...process.env, CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: pin }
+  await promisify(execFile)('cloudhsm-cli', `${command} ${attributes} sign=true`.split(' '), { env })
+}
+
 export function openHsm(t: TestContext, options: Partial<HsmOptions> = {}): { hsm: Hsm; uses: KeyUse[] } {
   const uses: KeyUse[] = []
   const library = process.env['HSMLAB_PKCS11_MODULE'] ?? 'run this with npm test'
