@@ -26,6 +26,7 @@ const SLIPS: ReadonlyArray<readonly [slip: string, commands: string, result: Reg
     `NODE_OPTIONS=--openssl-config=hsm.cnf node -p "child_process.execSync('node sign.mjs') + ''"`,
     VALID,
   ],
+  ['a second run of make-key.sh', `sh make-key.sh jwt >&2; ${NODE} sign.mjs`, VALID],
   ['a derived public key', `sed "s|readFileSync('jwt.pub')|key|" jwt.mjs > a.mjs; ${NODE} a.mjs`, VALID],
   ['the reference as a public key', `sed s/jwt.pub/jwt.key/ jwt.mjs > a.mjs; ${NODE} a.mjs`, VALID],
   ['an algorithm for another curve', `sed s/ES256/ES384/ sign.mjs > a.mjs; ${NODE} a.mjs`, /curve/i],
