@@ -27,7 +27,7 @@ export const unansweredIn = (
 
 /** `success`: for example `the program exits 0`. */
 export const unansweredText = (success: string, name: string): string =>
-  `${success}, although a call of ${name} never succeeded. Check what it used in the place of that result, and let a --check verify it.`
+  `${success}, although a call of ${name} never succeeded. Check what it used in the place of that result. A --check runs after the fault, so it must read what the program stored or sent.`
 
 const LAST_OUTPUT = ' Its last output: '
 

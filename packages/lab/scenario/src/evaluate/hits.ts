@@ -60,7 +60,7 @@ const UNTESTED = 'No call of the program was seen to be hit by a fault, so its e
 const whyNone = (evidence: HitEvidence): string => {
   const calls = programCalls(evidence)
   const { incident } = evidence.scenario
-  if (evidence.calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
+  if (evidence.calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call during the load.'
   if (calls.length === 0) return 'The program made no PKCS#11 or AWS call.'
   if (hasBackgroundLoad(evidence.scenario) && harmedCalls(evidence).length > 0)
     return 'The faults hit only built-in clients. Remove those clients, or let the faults hit more calls.'
