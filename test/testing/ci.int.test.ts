@@ -22,7 +22,11 @@ test('actionlint accepts the workflows of the page, the repository and its examp
   const { createLinter } = (await import(pathToFileURL(path).href)) as Linter
   const workflows = pageFiles().filter((file) => file.path.startsWith('.github/'))
   t.is(workflows.length, 6)
-  const own = [...filesUnder('.github/workflows'), 'examples/compose/workflow.yml'].map((file) => ({
+  const own = [
+    ...filesUnder('.github/workflows'),
+    'examples/compose/workflow.yml',
+    'examples/node-service/workflow.yml',
+  ].map((file) => ({
     path: file,
     text: read(file),
   }))

@@ -10,7 +10,7 @@ export type PartedRecording = Readonly<{
 
 /**
  * A service that stops loses its recording, and returns without one. A program that retries every call would then have no evidence of a hit.
- * From the first such fault on, each fault therefore begins a new part. A part that cannot be read is left out: `recordingLoss` reports that.
+ * From the first such fault on, each fault therefore begins a new part.
  */
 export const recordInParts = async (instance: Pick<RunningInstance, 'record'>): Promise<PartedRecording> => {
   const parts: Recording[] = []
@@ -25,7 +25,8 @@ export const recordInParts = async (instance: Pick<RunningInstance, 'record'>): 
     prepareFor: async (fault) => {
       isParted ||= stopsRecorder(fault)
       if (!isParted) return
-      await keepPart()
+      // A part fails while a service is down, which `recordingLoss` reports.
+      void (await keepPart())
       stopPart = await instance.record()
     },
     stop: async () => {
