@@ -42,8 +42,9 @@ const STEPS: Readonly<Record<string, Step>> = {
   'the new session': {
     from: '        session = undefined\n',
     to: '',
-    gate: search('sessions', 'C_Sign'),
-    finding: /no-recovery\/sessions/,
+    // With one request at a time, a thread that starts later can hide the broken session.
+    gate: ownTest('hsm', 'after lose-sessions'),
+    finding: /unavailable .* CKR_SESSION_HANDLE_INVALID/,
   },
   'the new login': {
     from: 'this.#login.forget(login)',

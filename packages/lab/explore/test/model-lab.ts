@@ -258,7 +258,12 @@ export class ModelLab implements Lab {
 
 type Options = Partial<
   Pick<SearchOptions, 'selection' | 'hasTime' | 'shard'> &
-    Pick<ReportOptions, 'failOn' | 'acceptances'> & { speed: Speed; watch: number; stopsBeforeFullWait: boolean }
+    Pick<ReportOptions, 'failOn' | 'acceptances'> & {
+      speed: Speed
+      watch: number
+      stopsBeforeFullWait: boolean
+      jobs: number
+    }
 >
 
 /** Runs the whole search against a model. `virtualMillis`: how long it would have taken with one job. */
@@ -282,7 +287,7 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
       shard: options.shard,
       restriction: baseline.twice === undefined ? ('suite' as const) : undefined,
       seed: 1,
-      jobs: 1,
+      jobs: options.jobs ?? 1,
       hasTime,
     }
     const result = await search({
@@ -303,7 +308,14 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
       ...(options.shard && { shard: options.shard }),
     }
     const report = reportOf(
-      { ...facts, failOn, acceptances, isParallel: false, leftOut: runner.leftOut, scenarioPath: ({ id }) => id },
+      {
+        ...facts,
+        failOn,
+        acceptances,
+        isParallel: settings.jobs > 1,
+        leftOut: runner.leftOut,
+        scenarioPath: ({ id }) => id,
+      },
       baseline,
       result,
     )

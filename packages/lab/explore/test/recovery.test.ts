@@ -95,6 +95,13 @@ test('an outage that does not repeat gets a note', async (t) => {
   t.regex((await exploreModel(model, only('error'))).notes.join(), /It may be flaky/)
 })
 
+test('an outage that lasts for the full wait stays a finding, even if the run alone recovers', async (t) => {
+  let outages = 0
+  const model = serverThat(1, () => ((outages += 1) <= 2 ? Infinity : 0))
+  const report = await exploreModel(model, { ...only('error', 'kms:Sign#1'), jobs: 2 })
+  t.like(report, { verdict: 'failed', findings: [{ symptom: 'no-recovery', repeats: false }] })
+})
+
 test('data that is lost in such an outage stays a finding', async (t) => {
   let outages = 0
   const model = serverThat(1, (_, { objects }) => {

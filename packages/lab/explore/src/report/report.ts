@@ -191,9 +191,13 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   const { acceptances, isParallel, scenarioPath, leftOut, ...facts } = options
   const { trials, omitted } = searched
   const untried = omitted.filter(isUntried).map(({ plan }) => plan)
-  // A busy machine can cause a hang, and another run can cause a failure. Neither can destroy this run's resources.
-  const isDisturbed = ({ repeats, example: { symptom } }: Finding): boolean =>
-    !repeats && !facts.isInterrupted && (symptom.kind === 'hangs' || (isParallel && symptom.kind !== 'loses-data'))
+  // A busy machine can cause a hang, and another run can cause a failure. Neither can destroy this run's resources, or keep a server down
+  // for the full wait.
+  const isDisturbed = ({ repeats, example: { symptom, recovery } }: Finding): boolean =>
+    !repeats &&
+    recovery !== 'not-in-full-wait' &&
+    !facts.isInterrupted &&
+    (symptom.kind === 'hangs' || (isParallel && symptom.kind !== 'loses-data'))
   const isUnconfirmed = ({ example }: Finding): boolean => needsFullWait(example)
   const named = searched.findings
     .filter((finding) => !isDisturbed(finding) && !isUnconfirmed(finding))
