@@ -112,6 +112,8 @@ const bareMachine = async (t: ExecutionContext, env: NodeJS.ProcessEnv): Promise
     PATH: `${prefix}/bin:${bin}`,
     npm_config_prefix: prefix,
     COREPACK_HOME: `${prefix}/cache`,
+    // Yarn 1 would take an earlier tarball of the same name from its shared cache.
+    YARN_CACHE_FOLDER: `${prefix}/yarn`,
   }
 }
 

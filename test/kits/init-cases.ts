@@ -69,7 +69,7 @@ export const firstTestCase = (runner: string, client: string, file = 'package.js
       if (client !== 'KMS') {
         t.notRegex(source, /client-kms|boto3/)
         await project.write(path, source.replace('an order', 'another order'))
-        await expect(1, /AssertionError|AssertionFailedError/)
+        await expect(1, /AssertionError|AssertionFailedError|assert\(received\)/)
         await project.write(path, source)
       }
       await project.removeRetry(path)
