@@ -1,6 +1,6 @@
 /**
  * Issues JWTs, and rotates their keys. The HSMs hold the only state, so any number of replicas agree: a key's label has the time of its
- * creation, and that time decides when the key is used and deleted.
+ * creation, and that time decides when the key is used and expires.
  */
 import { randomUUID } from 'node:crypto'
 import { type Hsm, HsmError, type PublicKey } from './hsm.ts'
@@ -11,13 +11,16 @@ export const MAINTENANCE_MILLIS = MINUTE
 /** A new key is published for this long before it signs, so that all replicas and the caches of verifiers have it. */
 const PUBLISH_MILLIS = 15 * MINUTE
 const TOKEN_SECONDS = 15 * 60
-/** A replaced key is kept for this long, which covers its last tokens and a replica that is late. */
+/** A replaced key stays published for this long, which covers its last tokens and a replica that is late. */
 const KEEP_MILLIS = 60 * MINUTE
 const LABEL = /^jwt-(\d{4}-\d\d-\d\dT[\d:.]+Z)$/
 
 type SigningKey = PublicKey & Readonly<{ activeFrom: number }>
 
 const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url')
+
+const isExpired = (_: SigningKey, index: number, keys: SigningKey[]): boolean =>
+  Date.now() >= (keys[index + 1]?.activeFrom ?? Infinity) + KEEP_MILLIS
 
 export class Tokens {
   readonly #hsm: Hsm
@@ -34,8 +37,9 @@ export class Tokens {
   }
 
   get jwks(): { keys: Record<string, unknown>[] } {
+    const keys = this.#keys.filter((...entry) => !isExpired(...entry))
     return {
-      keys: this.#keys.map(({ id, key }) => ({ ...key.export({ format: 'jwk' }), kid: id, alg: 'ES256', use: 'sig' })),
+      keys: keys.map(({ id, key }) => ({ ...key.export({ format: 'jwk' }), kid: id, alg: 'ES256', use: 'sig' })),
     }
   }
 
@@ -59,7 +63,7 @@ export class Tokens {
     while (this.isRotating) await this.maintain()
   }
 
-  /** Finishes a rotation, reads the keys that other replicas have created, and deletes expired keys. */
+  /** Reads the keys that other replicas have created. It also finishes a rotation, which deletes the expired keys. */
   maintain(): Promise<void> {
     return (this.#maintenance ??= this.#runMaintenance().finally(() => (this.#maintenance = undefined)))
   }
@@ -70,14 +74,9 @@ export class Tokens {
     const time = this.#rotationTime
     if (time) await this.#hsm.ensureKeyPair(`jwt-${new Date(time).toISOString()}`)
     await this.load()
-    if (time) this.#rotationTime = undefined
-
-    const current = this.#findSigningKey()
-    if (!current || Date.now() < current.activeFrom + KEEP_MILLIS) return
-    for (const key of this.#keys.filter(({ activeFrom }) => activeFrom < current.activeFrom)) {
-      await this.#hsm.deleteKeyPair(key)
-      this.#keys = this.#keys.filter((each) => each !== key)
-    }
+    if (!time) return
+    this.#rotationTime = undefined
+    for (const key of this.#keys.filter(isExpired)) await this.#hsm.deleteKeyPair(key)
   }
 
   async load(): Promise<void> {

@@ -77,6 +77,7 @@ for (const call of ['C_Login', 'C_FindObjectsInit']) {
 }
 
 void test('a call that hangs ends at the time limit, and the other sessions go on', async (t) => {
+  t.after(heal) // Closing would wait for the call.
   const { hsm } = openHsm(t, { timeoutMillis: 3000 })
   await hsm.encrypt(RECORDS, randomBytes(32))
   await inject(t, 'call C_EncryptInit --nth 1 --hang')

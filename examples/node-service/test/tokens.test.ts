@@ -34,6 +34,9 @@ void test('a new key is published before it signs, and the old key outlives its 
   await pass(60)
   assert.equal(second.jwks.keys.length, 1)
   assert.equal(await keyOf(await first.issue('ann'), second), newKey)
+
+  await first.rotate()
+  assert.ok(!(await hsm.listKeyPairs('jwt-')).some(({ id }) => id === oldKey))
 })
 
 void test('with one HSM left, tokens are issued, and a rotation waits for a second HSM', async (t) => {
