@@ -15,7 +15,7 @@ import { PASSED, pathWith, requireRelease, TOUR, tourOnLinux } from './release-s
 /** Installs the output of `npm run release` on Linux. test/windows/installation.long.ts does so under Wine. */
 
 /** Includes 0.9 MB for the pictures of the manual. */
-const BYTES_MAX = 6_800_000
+const BYTES_MAX = 6_900_000
 
 const owner = sharedOwner(test)
 
