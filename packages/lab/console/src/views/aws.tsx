@@ -9,11 +9,12 @@ import { lookupEvents } from '../commands.ts'
 import { historyView } from '../history/past.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Head } from '../components/head.tsx'
-import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
+import { KeyLink } from '../components/key-link.tsx'
 import { viewedRegionMicros } from '../region-time.ts'
-import { clock, date, dateAndClock } from '../time-text.ts'
+import { clock, date } from '../time-text.ts'
 import { isLive } from '../time.ts'
 import { valueOf } from '../loadable.ts'
+import { AwsCallPane } from './aws-call-pane.tsx'
 import { SearchList } from './search-list.tsx'
 
 const showsOwn = signal(false)
@@ -91,23 +92,6 @@ const Cells = ({ row, choose }: Readonly<{ row: AwsCall; choose: () => void }>):
   )
 }
 
-const Pane = ({ eventName, errorMessage, line, caller, keys, regionMicros }: AwsCall): JSX.Element => (
-  <section class="card pane" aria-label="Record">
-    <h2>{eventName}</h2>
-    <p>
-      {`By ${caller}, at ${dateAndClock(regionMicros)}`}
-      {keys.length > 0 && ', with the key '}
-      <Keys keys={keys} />
-    </p>
-    {errorMessage !== undefined && (
-      <p class="bad">
-        <WithKeyLinks text={errorMessage} />
-      </p>
-    )}
-    <pre tabIndex={0}>{JSON.stringify(JSON.parse(line), undefined, 2)}</pre>
-  </section>
-)
-
 /** The calls of the AWS endpoint, as CloudTrail records them. */
 export const Aws = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const isAtEnd = useRef(false)
@@ -137,7 +121,7 @@ export const Aws = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         }
         seeEnd={(isSeen) => (isAtEnd.current = isSeen)}
         cells={(row, choose) => <Cells row={row} choose={choose} />}
-        pane={(row) => <Pane {...row} />}
+        pane={(row) => <AwsCallPane row={row} keys={<Keys keys={row.keys} />} call={call} />}
       />
     </>
   )
