@@ -143,7 +143,10 @@ test.serial(
     const { kms } = clientsOf(instance.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
     await t.throwsAsync(kms.describeKey({ KeyId: 'alias/nothing' }))
     await instance.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
-    t.like(await refusals(instance), [{ call: 'kms:DescribeKey' }, { call: 'login', cause: 'RET_USER_LOGIN_FAILURE' }])
+    t.like(await refusals(instance), [
+      { call: 'kms:DescribeKey' },
+      { call: 'login', cause: 'The password or the second factor was wrong.' },
+    ])
     await instance.hsmlab('chaos', 'kill-service', 'region')
     t.regex((await instance.hsmlab('why')).text, /login[^]*The service region does not answer/)
   },

@@ -73,7 +73,7 @@ const logCall = (logger: Logger, level: LogLevel, record: CallRecord): void => {
 export const finishCall = (env: RecordEnv, call: CallRecord): Promise<void> | void => {
   const { logger, begin, record } = env
   try {
-    if (E.isLeft(call.outcome)) reportRefusal(env, call, call.outcome.left)
+    if (E.isLeft(call.outcome)) reportRefusal(env, call, call.outcome.left, call.requestId)
     else reportEmptyRegion(env, call, call.outcome.right)
     logCall(logger, begin !== undefined && isInHistory(call) ? 'debug' : 'info', call)
     return record?.(call)

@@ -43,12 +43,15 @@ const regionHint = ({ homeRegion }: MayReportRefusals, { caller }: RefusedCall):
   return `The call went to ${region}, but hsmlab creates the ready-made cluster, alias/hsmlab and fixtures in its home Region, ${homeRegion}. To use them, set the program's Region to ${homeRegion}, or start a new instance with --region ${region} (in hsmlab.yaml "region: ${region}", for containers HSMLAB_REGION=${region}).`
 }
 
-/** Reports a refused call, with the error code that its caller receives. */
-export const reportRefusal = (env: MayReportRefusals, call: RefusedCall, error: AwsError): void => {
+/** Reports a refused call, with the error code that its caller receives. Pass `requestId` if the call's CloudTrail record has this error. */
+export const reportRefusal = (env: MayReportRefusals, call: RefusedCall, error: AwsError, requestId?: string): void => {
   const { refused } = env
   if (refused === undefined) return
   const refusal = refusalOf(env, call, error)
-  if (errorKindOf(refusal) !== 'query') refused(refusal)
+  const { operation } = call
+  const isRecorded = requestId !== undefined && operation !== undefined
+  if (errorKindOf(refusal) !== 'query')
+    refused({ ...refusal, ...(isRecorded && { request: { requestId, operation } }) })
 }
 
 /** Explains a refused call. */

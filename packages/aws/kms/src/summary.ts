@@ -11,7 +11,7 @@ type GrantSummary = Pick<
 export type KmsSummary = Readonly<{
   keys: ReadonlyArray<
     Readonly<Record<'arn' | 'state' | 'spec' | 'usage' | 'origin' | 'description', string>> &
-      Readonly<{ aliases: ReadonlyArray<string>; grants: ReadonlyArray<GrantSummary> }>
+      Readonly<{ storeId?: string; aliases: ReadonlyArray<string>; grants: ReadonlyArray<GrantSummary> }>
   >
   keyStores: ReadonlyArray<Readonly<Record<'storeId' | 'name' | 'clusterId' | 'connection', string>>>
 }>
@@ -40,6 +40,7 @@ export const kmsSummary = (state: KmsState): KmsSummary => {
       usage: key.usage,
       origin: key.origin,
       description: key.description,
+      ...(key.backing !== undefined && { storeId: key.backing.storeId }),
       aliases: aliases.get(key.arn) ?? [],
       grants: [...grantsOf(state, key.arn).values()].map(grantSummary),
     })),

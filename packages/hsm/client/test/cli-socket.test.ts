@@ -94,7 +94,7 @@ test('a command needs a cluster id only if several clusters are configured, and 
   t.like(await connect(cluster).call('login', { ...ADMIN, password: BYTES }), { error: { hsmReturn: 163 } })
   t.like(cluster.tracker.callTracker.latest.all().slice(2), [
     { code: 'ClusterIdRequired' },
-    { client: 'cloudhsm-cli', call: 'login', code: 'CKR_PIN_INCORRECT' },
+    { client: 'cloudhsm-cli', call: 'login', code: 'CKR_PIN_INCORRECT', caller: 'admin' },
   ])
 })
 

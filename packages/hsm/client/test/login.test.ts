@@ -17,6 +17,7 @@ test('a wrong password is sent to each HSM once, and reported as incorrect', asy
   const password = utf8Bytes('wrong-password')
   const result = await cluster.settled(application.login('crypto-user', 'user1', password))
   t.like(result, { left: { _tag: 'CKR_PIN_INCORRECT', hsmReturn: 163 } })
+  t.like(result, { left: { login: { caller: 'user1', cause: 'The password or the second factor was wrong.' } } })
   await cluster.clock.advance(5000)
   t.deepEqual(
     cluster.hsms.map((hsm) => hsm.counts('login')),
@@ -33,6 +34,7 @@ test('an unknown user gets an incorrect-PIN error with code 157', async (t) => {
   t.like(result, { left: { _tag: 'CKR_PIN_INCORRECT', hsmReturn: 157 } })
   const impossible = await cluster.settled(open(cluster).login('crypto-user', 'no body', utf8Bytes('password1')))
   t.like(impossible, { left: { _tag: 'CKR_PIN_INCORRECT', hsmReturn: 157 } })
+  t.notRegex(JSON.stringify([result, impossible]), /no ?body/, 'the name may be a password')
   await cluster.settled(cluster.client.close())
 })
 
@@ -40,7 +42,7 @@ test('a user who is locked on all HSMs gets a locked-PIN error', async (t) => {
   const cluster = scriptedCluster()
   for (const hsm of cluster.hsms) hsm.users.get('user1')!.failures = 6
   const result = await cluster.settled(open(cluster).login('crypto-user', 'user1', utf8Bytes('password1')))
-  t.like(result, { left: { _tag: 'CKR_PIN_LOCKED' } })
+  t.like(result, { left: { _tag: 'CKR_PIN_LOCKED', login: { caller: 'user1', cause: 'The user is locked out.' } } })
   await cluster.settled(cluster.client.close())
 })
 

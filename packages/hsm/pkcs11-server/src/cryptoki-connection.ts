@@ -35,6 +35,8 @@ export interface CryptokiConnection {
   /** The key of the session's latest operation of this kind. */
   readonly latestKey: (session: number, operation: KeyFunction) => KeyObject | undefined
   readonly latestMechanism: (session: number, operation: string) => number | undefined
+  /** The user who is logged in to the session's token. */
+  readonly userOf: (session: number) => string | undefined
   /** Counts a use that a fault has failed before it ran. Without `key`, that is the session's active operation. */
   readonly countRefusal: (session: number, operation: KeyFunction, key: number | undefined, refusal: Rejection) => void
   /** `Strictness.refuses` for a client library, or `enforces` if the name is preceded by `?`. False for an unknown name. */

@@ -70,6 +70,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         keyOf: (session, object) => connection.sessions.get(session)?.token.objects.key(object),
         latestKey: (session, operation) => connection.sessions.get(session)?.keys[operation],
         latestMechanism: (session, operation) => connection.sessions.get(session)?.mechanisms[operation],
+        userOf: (session) => connection.sessions.get(session)?.token.application.loggedIn()?.username,
         countRefusal: (handle, operation, object, failure) => {
           const session = connection.sessions.get(handle)
           const key = object === undefined ? session?.keys[operation] : session?.token.objects.key(object)

@@ -1,6 +1,5 @@
 /** Describes PKCS#11 calls for the list of calls. Of a call's arguments, it reads only handles, types, flags, labels and ids. */
 
-import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64, utf8Text } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { CKA, CKM, nameOf, type Rejection } from '@hsmlab/pkcs11'
@@ -8,7 +7,6 @@ import type { CallDescription, CallError } from '@hsmlab/ports'
 import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'
 import { keyOfCall } from './call-key.ts'
 import type { CallMechanism } from './call-mechanism.ts'
-import type { CallResult } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'
 import { attributeName, toKeyValue } from './keys/attribute-values.ts'
 
@@ -17,11 +15,11 @@ const WITH_MECHANISM = /^C_(?:(?!Find)\w+Init|GenerateKey(?:Pair)?|(?:Wrap|Unwra
 const ID_BYTES_MAX = 32
 const STEP = /^C_(Encrypt|Decrypt|Digest|Sign|Verify)(?:Update|Final)?$/
 
-export const callErrorOf = ({ _tag: code, message, reasonCode, cure, component }: Rejection): CallError => ({
+export const callErrorOf = ({ _tag: code, message, reasonCode, cure, component, login }: Rejection): CallError => ({
   code,
   message,
   reasonCode,
-  reason: { cause: message, cure, component },
+  reason: { cause: login?.cause ?? message, cure, component },
 })
 
 const mechanismOf = (
@@ -67,12 +65,21 @@ export const describeCall = (
   }
 }
 
-export const describeAnswer = (name: string, answer: CallResult<unknown>): CallDescription => {
-  if (E.isLeft(answer)) return {}
-  if (name === 'C_OpenSession') return { session: answer.right as number }
-  if (Array.isArray(answer.right)) return { detail: `${answer.right.length} found` }
-  if (typeof answer.right === 'number' && (STEP.test(name) || name === 'C_WrapKey'))
-    return { detail: `only the length: ${answer.right}` }
-  const refusal = name === 'C_GetAttributeValue' ? (answer.right as AttributeReadings).refusal : undefined
+/** Names the user of a refused call: the one who tried to log in, or else the session's. */
+export const describeRefusal = (
+  connection: CryptokiConnection,
+  name: string,
+  [session]: ReadonlyArray<unknown>,
+  { login }: Rejection,
+): CallDescription => ({
+  caller: login?.caller ?? (WITHOUT_SESSION.test(name) ? undefined : connection.userOf(session as number)),
+})
+
+export const describeAnswer = (name: string, answer: unknown): CallDescription => {
+  if (name === 'C_OpenSession') return { session: answer as number }
+  if (Array.isArray(answer)) return { detail: `${answer.length} found` }
+  if (typeof answer === 'number' && (STEP.test(name) || name === 'C_WrapKey'))
+    return { detail: `only the length: ${answer}` }
+  const refusal = name === 'C_GetAttributeValue' ? (answer as AttributeReadings).refusal : undefined
   return { error: refusal && callErrorOf(refusal) }
 }

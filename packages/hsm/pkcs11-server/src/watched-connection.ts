@@ -11,7 +11,7 @@ import {
 } from '@hsmlab/ports'
 import { type CallResult, type Reply, whenDone } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'
-import { callErrorOf, describeAnswer, describeCall } from './describe-call.ts'
+import { callErrorOf, describeAnswer, describeCall, describeRefusal } from './describe-call.ts'
 import { unusableKeys } from './unusable-keys.ts'
 
 type Values = ReadonlyArray<unknown>
@@ -126,7 +126,11 @@ export const watchedConnection = (
       const start = (): Reply<unknown> => (isStruck ? faultedCall(connection, name, values, call) : run(...values))
       return whenDone(line?.within(start) ?? start(), (answer) => {
         if (!isLengthQuery) unusable.observe(name, values, answer)
-        line?.describe(describeAnswer(name, answer))
+        line?.describe(
+          E.isLeft(answer)
+            ? describeRefusal(connection, name, values, answer.left)
+            : describeAnswer(name, answer.right),
+        )
         call.end(E.isLeft(answer) ? callErrorOf(withOwnFix(answer.left)) : undefined)
         return answer
       })

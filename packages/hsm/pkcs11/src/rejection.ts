@@ -24,6 +24,8 @@ export type Rejection = Readonly<{
   outcome?: Outcome
   /** The rule of AWS that refused the call, if a user can turn it off. */
   rule?: string
+  /** Describes a refused login in hsmlab's lists of calls. The program gets `message`, which may be only a code. */
+  login?: Readonly<{ caller: string; cause: string }>
 }>
 
 export const rejection = (code: CkrName, message: string, fix?: string): Rejection =>

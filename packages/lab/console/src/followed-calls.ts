@@ -24,13 +24,13 @@ const newest = (calls: ReadonlyArray<NumberedCall>): ReadonlyArray<NumberedCall>
     .slice(0, KEPT_MAX),
 ]
 
-/** Lists the calls from now on. Returns a function that stops. */
-export const followCalls = (call: Call): (() => void) => {
-  let list: CallList = { calls: [], dropped: 0, missing: [] }
-  let from: FollowedPage['next'] = {}
-  let count = 0
-  followedCalls.value = LOADING
-  return keepPolling(async (isWatched) => {
+let list: CallList = { calls: [], dropped: 0, missing: [] }
+let from: FollowedPage['next'] = {}
+let count = 0
+
+/** Continues the list where it last stopped. Returns a function that stops, because listing slows the programs down. */
+export const followCalls = (call: Call): (() => void) =>
+  keepPolling(async (isWatched) => {
     const answer = await call('followCalls', { from, filter: {} })
     if (!isWatched()) return 0
     if (E.isLeft(answer)) {
@@ -49,4 +49,3 @@ export const followCalls = (call: Call): (() => void) => {
     from = page.next
     return page.hasMore ? 0 : POLL_MILLIS
   })
-}

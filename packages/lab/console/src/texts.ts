@@ -27,8 +27,10 @@ export const sentence = (what: NotableChange, labelOf: (handle: number) => strin
       return `User ${what.username} deleted`
     case 'PasswordChanged':
       return `Password of ${what.username} changed`
+    case 'MfaTurnedOn':
+      return `MFA turned on for ${what.username}`
     case 'LoginRefused':
-      return `Login of ${what.username} refused`
+      return `Login of ${what.username || 'an unknown user'} refused`
     case 'ClusterCreated':
       return `${what.clusterId} created`
     case 'ClusterActivated':

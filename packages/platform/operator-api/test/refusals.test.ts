@@ -57,3 +57,18 @@ test('a summary omits probes, but not a service that did not answer', (t) => {
   t.regex(probesLines(causes()).join(), /C_SeedRandom: CKR_FUNCTION_NOT_SUPPORTED \(1 call\)/)
   t.is(refusalSummary({ ...causes(), missing: ['No answer.'] }), 'No answer.')
 })
+
+test('an AWS call is found with its own refusal, or with none', (t) => {
+  const { add, all, find } = latestRefusals(() => 0)
+  const request = (requestId: string, operation = 'Decrypt') => ({ requestId, operation })
+  const causeOf = (...args: Parameters<typeof request>) => find?.(request(...args))?.cause
+  add({ ...refusal('context'), request: request('1') })
+  add({ ...refusal('context'), request: request('2') })
+  add({ ...refusal('outer'), request: request('2', 'GetObject') })
+  for (const cause of ['one', 'other', 'one']) add({ ...refusal(cause), request: request('3') })
+  t.like(all()[0], { count: 2, request: undefined })
+  t.deepEqual([causeOf('1'), causeOf('2'), causeOf('2', 'GetObject')], ['context', 'context', 'outer'])
+  t.deepEqual([causeOf('3'), causeOf('4')], [undefined, undefined])
+  for (let i = 0; i < 2000; i++) add({ ...refusal('later'), request: request(`later ${i}`) })
+  t.deepEqual([causeOf('1'), causeOf('later 0')], [undefined, 'later'])
+})

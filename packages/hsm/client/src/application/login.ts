@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { UsernameCodec } from '@hsmlab/domain'
-import { HSM_RETURN } from '@hsmlab/domain/hsm'
+import { HSM_RETURN, loginRefusalText } from '@hsmlab/domain/hsm'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
 import { isReachable } from '../cluster/reach.ts'
@@ -23,23 +23,39 @@ const alreadyLoggedIn = ({ identity }: ApplicationState, role: Role, username: s
     ? rejection('CKR_USER_ALREADY_LOGGED_IN', 'The user is logged in already.')
     : rejection('CKR_USER_ANOTHER_ALREADY_LOGGED_IN', 'Another user is logged in.', 'Log out first.')
 
+/** People type passwords in place of the name, so a name is listed only if an HSM has that user. */
+const UNKNOWN_USER = 'an unknown user'
+
 const INVALID_NAME: Rejection = {
   _tag: 'CKR_PIN_INCORRECT',
   hsmReturn: HSM_RETURN.userUnknown,
   message: 'The user name is not valid.',
   cure: 'A name has 1 to 31 letters, digits and underscores.',
+  login: { caller: UNKNOWN_USER, cause: 'The user name is not valid.' },
 }
 
 const isWrong = ({ failure: why, fate }: AskFailure): boolean =>
   fate === 'refused' && why._tag !== 'CKR_PIN_LOCKED' && PASSWORD_REFUSALS.includes(why.hsmReturn)
 
+const explained = (refusal: Rejection, username: string): Rejection => ({
+  ...refusal,
+  login: {
+    caller: refusal.hsmReturn === HSM_RETURN.loginFailure ? username : UNKNOWN_USER,
+    cause: loginRefusalText(refusal.hsmReturn, refusal._tag === 'CKR_PIN_LOCKED'),
+  },
+})
+
 /** Builds the error for a login that no HSM has accepted. */
-const loginFailure = (application: ApplicationState, failures: ReadonlyArray<AskFailure>): Rejection => {
+const loginFailure = (
+  application: ApplicationState,
+  username: string,
+  failures: ReadonlyArray<AskFailure>,
+): Rejection => {
   const refused = failures.filter(({ fate }) => fate === 'refused').map(({ failure: why }) => why)
   const locked = refused.find(({ _tag }) => _tag === 'CKR_PIN_LOCKED')
   const wrong = failures.find(isWrong)?.failure
-  if (locked !== undefined) return locked
-  if (wrong !== undefined) return { ...wrong, _tag: 'CKR_PIN_INCORRECT' }
+  if (locked !== undefined) return explained(locked, username)
+  if (wrong !== undefined) return explained({ ...wrong, _tag: 'CKR_PIN_INCORRECT' }, username)
   return refused[0] ?? unreachableFailure(application.cluster)
 }
 
@@ -81,13 +97,13 @@ const loginEverywhere = async (
   const accepted = answers.find(E.isRight)
   const failures = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   const isCurrent = (): boolean => !application.closed && loginNumber === application.loginNumber
-  if (accepted === undefined || !isCurrent()) return E.left(loginFailure(application, failures))
+  if (accepted === undefined || !isCurrent()) return E.left(loginFailure(application, name.right, failures))
   const having = (wanted: (answer: (typeof answers)[number]) => boolean): ReadonlyArray<HsmSession> =>
     hsmSessions.filter((_, i) => answers[i] !== undefined && wanted(answers[i]))
   const sides = { accepted: having(E.isRight), refused: having((answer) => E.isLeft(answer) && isWrong(answer.left)) }
   if ((await isOutdated(application, name.right, sides)) || !isCurrent()) {
     for (const hsmSession of sides.accepted) void closeSession(application, hsmSession)
-    return E.left(loginFailure(application, failures))
+    return E.left(loginFailure(application, name.right, failures))
   }
   for (const [i, hsmSession] of hsmSessions.entries()) {
     const answer = answers[i]

@@ -23,11 +23,14 @@ const summaryOf = (
     const among = samples === 1 ? '' : ` Of the last ${samples} sampled calls, half were faster.`
     return `${share} % of the time is the HSM at work.${among}`
   }
-  if (refusal !== undefined) return reasonOf(refusal)
+  if (refusal !== undefined) return reasonOf({ ...refusal, message: refusal.login?.cause ?? refusal.message })
   const lost = timeAt(steps, ({ failure }) => failure !== undefined)
   const failed = attempts.filter(({ failure }) => failure !== undefined).map(({ hsmId }) => hsmId)
   return `${[...new Set(failed)].join(', ')} did not do it, which took ${micros(lost)}. Another HSM was asked, and the program saw no error.`
 }
+
+const callerOf = ({ subject, refused }: CallNotes, refusal: Rejection | undefined): string | undefined =>
+  refusal?.login?.caller ?? subject?.username ?? refused?.caller
 
 /** Converts a call for display. `samples` is the number of calls that it represents. */
 export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): RecordedCall => {
@@ -35,6 +38,7 @@ export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): Recorded
   const { name, subject } = notes
   const steps = stepsOf(call)
   const mechanism = subject && mechanismOf(subject)
+  const username = callerOf(notes, refusal)
   return {
     id,
     kind,
@@ -44,7 +48,7 @@ export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): Recorded
     summary: summaryOf(call, kind, steps, samples),
     steps,
     ...(subject !== undefined && { program: subject.program }),
-    ...(subject?.username !== undefined && { username: subject.username }),
+    ...(username !== undefined && { username }),
     ...(mechanism !== undefined && { mechanism }),
     ...(subject !== undefined && subject.keyHandle !== 0 && { keyHandle: subject.keyHandle }),
     ...(refusal !== undefined && { code: refusal._tag }),
@@ -55,18 +59,19 @@ export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): Recorded
 export const CLI_CALL = 'cloudhsm-cli '
 
 /** A refused call as `hsmlab why` shows it. */
-export const refusalOf = (
-  { name = '', subject, refused, faults }: CallNotes,
-  { _tag, message, cure, component }: Rejection,
-): NewRefusal => ({
-  client: name.startsWith(CLI_CALL) ? 'cloudhsm-cli' : 'PKCS#11',
-  call: name.replace(CLI_CALL, ''),
-  code: _tag,
-  cause: message,
-  cure,
-  component,
-  faults,
-  ...refused,
-  caller: subject?.username ?? refused?.caller,
-  resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${handleText(subject.keyHandle)}`,
-})
+export const refusalOf = (notes: CallNotes, refusal: Rejection): NewRefusal => {
+  const { name = '', subject, refused, faults } = notes
+  const { _tag, message, cure, component, login } = refusal
+  return {
+    client: name.startsWith(CLI_CALL) ? 'cloudhsm-cli' : 'PKCS#11',
+    call: name.replace(CLI_CALL, ''),
+    code: _tag,
+    cause: login?.cause ?? message,
+    cure,
+    component,
+    faults,
+    ...refused,
+    caller: callerOf(notes, refusal),
+    resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${handleText(subject.keyHandle)}`,
+  }
+}

@@ -137,12 +137,12 @@ const noted = async (
     return answer
   }
   const error = programWatch?.withOwnFix(answer.left) ?? answer.left
-  const { code, message, cure, reasonCode, component, hsmReturn = 0 } = error
+  const { code, message, cure, reasonCode, component, login, hsmReturn = 0 } = error
   const refused = programWatch?.failed({ call: method, code, reasonCode, key: handle })
   if (isCkr(code))
     callTracker.end(
       { ...notes, refused },
-      { ...rejection(code, message, cure), hsmReturn, ...(component && { component }) },
+      { ...rejection(code, message, cure), hsmReturn, ...(component && { component }), ...(login && { login }) },
     )
   else
     callTracker.latest.add({

@@ -46,22 +46,24 @@ const suffer = async (strike: Strike | undefined): Promise<HandlerResult | undef
 }
 
 /** A refused start has no CKR code on the socket. It is recorded with the code of a refused C_Initialize. */
-const errorOf = ({ code, message, reasonCode, cure, component }: LocalError): CallError => ({
+const errorOf = ({ code, message, reasonCode, cure, component, login }: LocalError): CallError => ({
   code: code in CKR ? code : 'CKR_GENERAL_ERROR',
   message,
   reasonCode,
-  reason: { cause: message, cure, component },
+  reason: { cause: login?.cause ?? message, cure, component },
 })
 
 const runWatched = async (
   { before, after, line, end }: WatchedCall,
   run: () => Promise<HandlerResult>,
+  findUser: () => Promise<string | undefined> = async () => undefined,
 ): Promise<HandlerResult> => {
   let result = await suffer(before)
   if (result === undefined) {
     const real = await (line?.within(run) ?? run())
     result = (await suffer(after)) ?? real
   }
+  if (E.isLeft(result)) line?.describe({ caller: result.left.login?.caller ?? (await findUser()) })
   end(E.isLeft(result) ? errorOf(result.left) : undefined)
   return result
 }
@@ -102,5 +104,8 @@ export const watchCliRequest = async (
     if (E.isRight(application))
       application.right.beginUse(use, handle)(rejection(injected.code as CkrName, injected.message))
   }
-  return runWatched(call, run)
+  return runWatched(call, run, async () => {
+    const application = applications.isOpen(clusterId) ? await applications.of(clusterId) : undefined
+    return application !== undefined && E.isRight(application) ? application.right.loggedIn()?.username : undefined
+  })
 }

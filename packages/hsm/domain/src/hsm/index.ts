@@ -149,7 +149,7 @@ export {
 export { adoptionRefusal, compareReplicas, decideReplicateUser, replicableUser } from './decide-replicate.ts'
 export { entriesIn } from './entries-in.ts'
 export { followLogins, type Logins } from './logins.ts'
-export { HSM_RETURN } from './hsm-return.ts'
+export { HSM_RETURN, loginRefusalText } from './hsm-return.ts'
 export { accountChangedAt, hasAccount, isOverruled } from './latest-account.ts'
 export { inLimitedWrite } from './limited-write.ts'
 export { type Consensus, consensusOf, type MergedUser, mergeUsers } from './merge-users.ts'

@@ -1,5 +1,5 @@
 import { handleText } from '@hsmlab/domain'
-import { HSM_RETURN, type HsmEvent, isKeyService } from '@hsmlab/domain/hsm'
+import { type HsmEvent, isKeyService, loginRefusalText } from '@hsmlab/domain/hsm'
 import { type AccountChange, type HsmAccounts, hsmAccounts } from '../keys/hsm-accounts.ts'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { changesLogOf, referenceTo } from '../keys/reference.ts'
@@ -10,10 +10,9 @@ import { type ChangeFollower, unauditedChanges } from './unaudited-changes.ts'
 type Description = Pick<Action, 'what' | 'detail'> &
   Partial<Pick<Action, 'kind' | 'by' | 'key' | 'targetUser' | 'approvers'>>
 
-const LOGIN_REFUSALS: Readonly<Record<number, string>> = {
-  [HSM_RETURN.userUnknown]: 'The HSM has no user of this name and role.',
-  [HSM_RETURN.loginFailure]: 'The password or the second factor was wrong.',
-}
+/** CloudHSM turns MFA on as a part of a password change. */
+const turnsMfaOn = (event: HsmEvent, account: AccountChange | undefined): boolean =>
+  event.type === 'PasswordChanged' && account?.before?.hasMfa !== true && account?.after?.hasMfa === true
 
 /** Returns `undefined` for actions on keys, for the end of a session, and for the routine work of the service. */
 const describe = (event: HsmEvent, account: AccountChange | undefined): Description | undefined => {
@@ -21,9 +20,7 @@ const describe = (event: HsmEvent, account: AccountChange | undefined): Descript
     case 'LoginSucceeded':
       return { kind: 'login', by: event.username, what: 'logged in', detail: '' }
     case 'LoginRefused': {
-      const isLocked = event.hsmReturn === HSM_RETURN.loginFailure && account?.before?.isLocked === true
-      const cause = isLocked ? 'The user is locked out.' : LOGIN_REFUSALS[event.hsmReturn]
-      const detail = cause ?? `HSM error ${event.hsmReturn}`
+      const detail = loginRefusalText(event.hsmReturn, account?.before?.isLocked === true)
       // People type passwords in place of the name.
       return { kind: 'refusal', by: account?.isKnown === true ? event.username : '', what: 'login', detail }
     }
@@ -38,7 +35,9 @@ const describe = (event: HsmEvent, account: AccountChange | undefined): Descript
     case 'UserDeleted':
       return { what: 'deleted a user', targetUser: event.username, detail: `${event.username}, ${event.role}` }
     case 'PasswordChanged':
-      return { what: 'changed a password', targetUser: event.username, detail: `of ${event.username}` }
+      return turnsMfaOn(event, account)
+        ? { what: 'turned MFA on', targetUser: event.username, detail: `for ${event.username}, with a new password` }
+        : { what: 'changed a password', targetUser: event.username, detail: `of ${event.username}` }
     case 'QuorumTokenIssued':
       return { by: event.username, what: 'requested a quorum token', detail: `for ${event.service}` }
     case 'QuorumTokenApproved': {
@@ -68,7 +67,8 @@ const describe = (event: HsmEvent, account: AccountChange | undefined): Descript
 export const LOCKED = 'locked a user'
 
 /** The effects of an event on an account that its audit record does not state. */
-const describeEffects = ({ username, before, after }: AccountChange): ReadonlyArray<Description> => {
+const describeEffects = (event: HsmEvent, account: AccountChange): ReadonlyArray<Description> => {
+  const { username, before, after } = account
   if (after === undefined) return []
   const { isLocked = false, hasMfa = false } = before ?? {}
   const lock = after.isLocked
@@ -76,7 +76,9 @@ const describeEffects = ({ username, before, after }: AccountChange): ReadonlyAr
     : { what: 'unlocked a user', detail: username }
   return [
     ...(isLocked === after.isLocked ? [] : [lock]),
-    ...(hasMfa === after.hasMfa ? [] : [{ what: `turned MFA ${hasMfa ? 'off' : 'on'}`, detail: `for ${username}` }]),
+    ...(hasMfa === after.hasMfa || turnsMfaOn(event, account)
+      ? []
+      : [{ what: `turned MFA ${hasMfa ? 'off' : 'on'}`, detail: `for ${username}` }]),
   ].map((effect) => ({ ...effect, targetUser: username }))
 }
 
@@ -116,7 +118,7 @@ export const hsmUserActions = (isWanted: (action: Action) => boolean = () => tru
       // Two equal commands can reach different HSMs, as before and after a recovery.
       const changedAt = 'changedAt' in event ? event.changedAt : 0
       if (addsCryptoUser(event)) creations.add(`${reference} ${description.what}`)
-      for (const each of [description, ...(account === undefined ? [] : describeEffects(account))]) {
+      for (const each of [description, ...(account === undefined ? [] : describeEffects(event, account))]) {
         const { kind = 'change', by: named, key = '', what, detail, ...people } = each
         const by = own === undefined ? (named ?? loggedIn) : ''
         const credentials = own === undefined ? '' : (named ?? own)

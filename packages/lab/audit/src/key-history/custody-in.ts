@@ -14,7 +14,7 @@ import { type KeyRecord, sharedWith } from '@hsmlab/domain/hsm'
 import type { BackupCheck, Problem } from '@hsmlab/operator-api'
 import { readDocument, ResourcePolicyCodec } from '@hsmlab/policy'
 import { callerOf } from '../actions/caller.ts'
-import { accessTo, type Backups, backupsIn, endOf } from '../keys/backups.ts'
+import { accessTo, type Backups, backupsIn, endOf, isLeftOver } from '../keys/backups.ts'
 import { isPublic, secretKeysOf, type WholeKey } from '../keys/find-key.ts'
 import { identityOfRecord, labelOf } from '../keys/hsm-key.ts'
 import type { KeysByHandle } from '../keys/hsm-key-sightings.ts'
@@ -59,6 +59,9 @@ const onHsms = (clusters: ReadonlyArray<Cluster>, material: Material): ReadonlyA
     }
   })
 
+const LEFT_OVER =
+  "The key may be in the deleted backups of a restore's clone, which can still be recovered. See: aws cloudhsmv2 describe-backups"
+
 type Stored = Pick<Custody, 'clusters' | 'backups' | 'unknown'>
 
 /** The backups with a material, and the clusters without HSMs that will restore one. Such a cluster outlasts its source backup. */
@@ -73,18 +76,23 @@ const storedIn = ({ plane, clusters, contentOf }: Backups, nowMicros: number): (
       const holder = { backupId, clusterId, account, region, state, takenAtMicros, sharedWithAccounts }
       return { cluster, content: contentOf(backup), holder: { ...holder, ...endOf(cluster, backup, nowMicros) } }
     })
+  const leftOver = new Set<string>(
+    kept.flatMap(({ cluster, holder: { backupId } }) => (isLeftOver(cluster, backupId) ? backupId : [])),
+  )
   const empty = clusters.filter((cluster) => cluster.phase !== 'DELETED' && !hsmsOf(cluster).some(hasContent))
   return (material) => {
     const homes = new Set(material.flatMap(({ clusterId, record }) => (record === undefined ? [] : clusterId)))
     const lineages = new Set(clusters.filter(({ clusterId }) => homes.has(clusterId)).map(lineageOf))
     const isRelated = (cluster: Cluster): boolean => lineages.has(lineageOf(cluster))
     const firstMicros = firstMicrosOf(material)
-    const backups = kept
+    const holding = kept
       .filter(({ cluster }) => isRelated(cluster))
       .map(({ content, holder }) => ({ ...holder, keys: content === undefined ? null : keysIn(content, material) }))
       .filter(({ keys, takenAtMicros }) => (keys === null ? takenAtMicros >= firstMicros : keys.length > 0))
+    const backups = holding.filter(({ backupId }) => !leftOver.has(backupId))
     const unread = backups.filter(({ keys }) => keys === null).length
     const unknown = unread === 0 ? [] : [`The content of ${countText(unread, 'backup')} is in no readable log.`]
+    if (backups.length === 0 && holding.length > 0) unknown.push(LEFT_OVER)
     const held = onHsms(clusters, material)
     const waiting = empty.filter(isRelated).flatMap((cluster) => {
       const { clusterId, account, region } = cluster

@@ -25,6 +25,7 @@ import { EVERY_ACCOUNT } from '../format.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { foldLog } from '../replay/fold.ts'
 import type { Moment } from '../replay/moment.ts'
+import { isRemovedClone } from '../replay/restore-clones.ts'
 import type { KeysByHandle } from './hsm-key-sightings.ts'
 import type { KeyIndex } from './key-index.ts'
 
@@ -46,11 +47,15 @@ export type Backups = Readonly<{
   clusters: ReadonlyArray<Cluster>
   /** `undefined` if no readable HSM log has the creation or a restore of the backup. */
   contentOf: (backup: Pick<ClusterBackup, 'digest'>) => KeysByHandle | undefined
-  /** Includes the deleted backups. Oldest first. */
+  /** Includes the deleted backups, except those that `isLeftOver` describes. Oldest first. */
   lives: ReadonlyArray<BackupLife>
   /** The id of the first cluster in a chain of `backup restore --replace`, once that cluster is out of use. */
   firstIdOf: (clusterId: string) => string
 }>
+
+/** A backup of a restore's temporary clone that was deleted with that clone. The lists of backups leave it out. */
+export const isLeftOver = (cluster: Cluster, backupId: string): boolean =>
+  isRemovedClone(cluster) && !cluster.backups.some((each) => each.backupId === backupId && each.state === 'READY')
 
 /** Asks the rules of CreateCluster about each account that the policy or a share names. */
 export const accessTo = (
@@ -158,7 +163,10 @@ export const backupsIn = async ({ sources }: Logs, { backedUp }: KeyIndex, end?:
     plane,
     clusters,
     contentOf: ({ digest }) => contents.get(digest),
-    lives: [...lives.values()],
+    lives: [...lives.values()].filter(({ clusterId, backupId }) => {
+      const cluster = plane.clusters[clusterId as Cluster['clusterId']]
+      return cluster === undefined || !isLeftOver(cluster, backupId)
+    }),
     firstIdOf,
   })
 }

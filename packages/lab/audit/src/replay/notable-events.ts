@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64, type Tagged, utf8Text } from '@hsmlab/base'
 import { ZEROIZED } from '@hsmlab/controller'
 import { type ControlFact, decodeControlFact } from '@hsmlab/domain/cluster'
-import { decodeHsmFact, type HsmFact, type KeyRecord } from '@hsmlab/domain/hsm'
+import { decodeHsmFact, HSM_RETURN, type HsmFact, type KeyRecord } from '@hsmlab/domain/hsm'
 import type { LogName } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
 
@@ -13,7 +13,8 @@ export type NotableChange =
   /** `name` is an alias, or else the key id. `clusterId` is that of the key's store. */
   | Tagged<'KmsKeyChanged', { arn: string; name: string; change: string; clusterId: string | undefined }>
   | Tagged<'HsmTampered' | 'HsmZeroized', { hsmId: string }>
-  | Tagged<'UserCreated' | 'UserDeleted' | 'PasswordChanged', { username: string }>
+  | Tagged<'UserCreated' | 'UserDeleted' | 'PasswordChanged' | 'MfaTurnedOn', { username: string }>
+  /** `username` is empty for an unknown user, because people type passwords in place of the name. */
   | Tagged<'LoginRefused', { username: string; hsmReturn: number }>
   | Tagged<'ClusterCreated' | 'ClusterActivated' | 'ClusterDeleted' | 'BackupTaken', { clusterId: string }>
   | Tagged<'HsmCreated' | 'HsmDeleted' | 'HsmReplaced' | 'HsmDegraded' | 'HsmRecovered', { hsmId: string }>
@@ -42,12 +43,16 @@ const onHsm = (hsmId: string, { event }: HsmFact): NotableChange | undefined => 
       return event.source === 'client' ? { _tag: 'KeyDeleted', handle: event.tombstone.handle } : undefined
     case 'UserCreated':
     case 'UserDeleted':
-    case 'PasswordChanged':
       return { _tag: event.type, username: event.username }
+    case 'PasswordChanged':
+      // Any other password change ends MFA.
+      return { _tag: event.signer?.mfa === true ? 'MfaTurnedOn' : event.type, username: event.username }
     case 'HsmZeroized':
       return { _tag: event.type, hsmId }
-    case 'LoginRefused':
-      return { _tag: event.type, username: event.username, hsmReturn: event.hsmReturn }
+    case 'LoginRefused': {
+      const { username, hsmReturn } = event
+      return { _tag: event.type, username: hsmReturn === HSM_RETURN.userUnknown ? '' : username, hsmReturn }
+    }
     default:
       return undefined
   }

@@ -139,8 +139,7 @@ test("the changes to an account are in a key's history only while the user is a 
     lines.slice(1).map(({ what, detail }) => `${what}: ${detail}`),
     [
       'shared: with bob',
-      'changed a password: of bob',
-      'turned MFA on: for bob',
+      'turned MFA on: for bob, with a new password',
       'locked a user: bob, after too many failed logins',
       'changed a password: of bob',
       'unlocked a user: bob',

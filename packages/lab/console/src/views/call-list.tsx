@@ -48,7 +48,7 @@ const Details = (call: NumberedCall): JSX.Element => {
   )
 }
 
-/** Every call since this view was opened, newest first. */
+/** Every call while this view was open, newest first. */
 export const CallList = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => followCalls(call), [])
   const paused = useSignal<typeof followedCalls.value | undefined>(undefined)
@@ -56,7 +56,10 @@ export const CallList = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { calls = [], dropped = 0, missing = [] } = valueOf(state) ?? {}
   const items = calls
     .filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)
-    .map((each) => ({ ...each, text: [each.program, each.name, each.key, each.result].join(' ').toLowerCase() }))
+    .map((each) => ({
+      ...each,
+      text: [each.program, each.caller, each.name, each.key, each.result, each.cause].join(' ').toLowerCase(),
+    }))
   return (
     <div class="call-list">
       <SearchList
@@ -64,7 +67,7 @@ export const CallList = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         state={state}
         name="the list of calls"
         heads={HEADS}
-        hint="Program, call or key"
+        hint="Program, user, call or key"
         label="Every call"
         kinds={[
           { value: 'all', text: 'All', count: items.length },

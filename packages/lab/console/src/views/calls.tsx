@@ -116,7 +116,7 @@ export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   return (
     <>
       <Head title="HSM calls" command={CALLS}>
-        Every call of your programs since you opened this view, newest first.
+        Every call of your programs while this view is open, newest first.
       </Head>
       <CallList call={call} />
       <h2>Where calls spend their time</h2>

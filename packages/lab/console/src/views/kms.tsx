@@ -29,8 +29,9 @@ const rows = computed(() =>
   (kms.value?.keys ?? []).map((key) => {
     const { arn, aliases, state, spec, usage, origin, description } = key
     const name = aliases[0] ?? arn.slice(arn.lastIndexOf('/') + 1)
-    const text = [arn, ...aliases, state, spec, usage, origin, description].join(' ').toLowerCase()
-    return { id: arn, text, name, ...key }
+    const store = kms.value?.keyStores.find(({ storeId }) => storeId === key.storeId)?.name
+    const text = [arn, ...aliases, state, spec, usage, origin, description, store, key.storeId].join(' ').toLowerCase()
+    return { id: arn, text, name, region: arn.split(':')[3], store, ...key }
   }),
 )
 
@@ -44,14 +45,34 @@ const GRANTS_MAX = 50
 
 const HEADS = [
   { text: 'Alias or id' },
+  { text: 'Region' },
   { text: 'State' },
   { text: 'Spec', isOptional: true },
-  { text: 'Material' },
+  { text: 'Store', isOptional: true },
   { text: 'Dependants', isOptional: true },
 ]
 
+/** A search for the store's id lists all of its keys. */
+const STORE_KEYS_MAX = 20
+
+const StoreKeys = ({ storeId }: Readonly<{ storeId: string }>): JSX.Element => {
+  const keys = rows.value.filter((key) => key.storeId === storeId)
+  return (
+    <p>
+      {groupedCountText(keys.length, 'key')}
+      {keys.slice(0, STORE_KEYS_MAX).map(({ arn, name }, i) => (
+        <span key={arn}>
+          {i === 0 ? ': ' : ', '}
+          <KeyLink name={arn}>{name}</KeyLink>
+        </span>
+      ))}
+      {keys.length > STORE_KEYS_MAX && ". Search for the store's id to see them all."}
+    </p>
+  )
+}
+
 const Stores = (): JSX.Element => (
-  <section class="card pane">
+  <section class="card pane" aria-label="Key stores">
     <h2>Key stores</h2>
     {(kms.value?.keyStores.length ?? 0) === 0 && (
       <p class="f">None. The first use of alias/hsmlab creates one in this cluster.</p>
@@ -60,12 +81,12 @@ const Stores = (): JSX.Element => (
       {kms.value?.keyStores.map(({ storeId, name, clusterId, connection }) => (
         <li key={storeId}>
           <div class="row">
-            <span>
-              {name} <span class="m f">{clusterId}</span>
-            </span>
+            <b>{name}</b>
             <span class={`dot ${connection === 'CONNECTED' ? '' : 'mid'}`}>{connection}</span>
           </div>
           <Why subject="store" word={connection} />
+          <p class="m f">{`${storeId} in ${clusterId}`}</p>
+          <StoreKeys storeId={storeId} />
         </li>
       ))}
     </ul>
@@ -180,7 +201,7 @@ export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           state={kmsState.value}
           name="the keys of KMS"
           heads={HEADS}
-          hint="Alias, id, state or spec"
+          hint="Alias, id, Region, store or state"
           label="KMS keys"
           kinds={[
             { value: 'all', text: 'All', count: rows.value.length },
@@ -192,13 +213,16 @@ export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
               <td class="wide cut">
                 <KeyLink name={row.arn}>{row.name}</KeyLink>
               </td>
-              <td>
-                <button type="button" class="plain" onClick={choose}>
+              <td>{row.region}</td>
+              <td class="answer">
+                <button type="button" class="plain cut" onClick={choose}>
                   {row.state}
                 </button>
               </td>
               <td class="opt">{row.spec}</td>
-              <td>{isInHsms(row) ? 'your HSMs' : row.origin === 'EXTERNAL' ? 'imported' : 'KMS'}</td>
+              <td class="opt cut" title={row.store}>
+                {row.store ?? (row.origin === 'EXTERNAL' ? 'KMS, imported' : 'KMS')}
+              </td>
               <td class="opt cut action">{encrypted === undefined ? '…' : kindsText(encrypted.get(row.arn))}</td>
             </>
           )}
@@ -208,6 +232,7 @@ export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
                 <h2>{row.name}</h2>
                 <p class="m f">{row.arn}</p>
                 <p>{`${row.spec}, ${row.usage}, ${row.state}`}</p>
+                <p>{`In ${row.region}${row.store === undefined ? '' : `, in the key store ${row.store}`}`}</p>
                 <Why subject="kmsKey" word={row.state} />
                 {row.description !== '' && <p>{row.description}</p>}
                 <KeyLink name={row.arn}>Its history, its policy, and what depends on it</KeyLink>

@@ -5,6 +5,7 @@ import { useEffect } from 'preact/hooks'
 import { groupedCountText } from '@hsmlab/base'
 import type { OutageCause, Refusal } from '@hsmlab/operator-api'
 import { WHY } from '../commands.ts'
+import { historyView } from '../history/past.ts'
 import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Causes } from '../components/causes.tsx'
@@ -13,6 +14,7 @@ import { WithKeyLinks } from '../components/key-link.tsx'
 import { isLive, viewedMicros } from '../time.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
+import { personName } from '../texts.ts'
 import { type SearchableItem, SearchList } from './search-list.tsx'
 
 const POLL_MILLIS = 1000
@@ -26,34 +28,53 @@ const rowOf = (refusal: Refusal): Row => {
   return { ...refusal, id, text: [id, ...(refusal.outages ?? [])].join(' ').toLowerCase() }
 }
 
-const HEADS = [{ text: 'Time' }, { text: 'Call' }, { text: 'Client', isOptional: true }, { text: 'Answer' }]
+/** A search finds a refusal by the aliases of its KMS key, too. */
+const withAliases = (row: Row): Row => {
+  const keys = (historyView.value?.kms?.keys ?? []).filter(
+    ({ arn, aliases }) => aliases.length > 0 && row.id.includes(arn),
+  )
+  return { ...row, text: [row.text, ...keys.flatMap(({ aliases }) => aliases)].join(' ').toLowerCase() }
+}
 
-const Reason = ({
-  call,
-  code,
-  count,
-  caller,
-  resource,
+const HEADS = [
+  { text: 'Time' },
+  { text: 'Call' },
+  { text: 'Caller', isOptional: true },
+  { text: 'Client', isOptional: true },
+  { text: 'Answer' },
+]
+
+/** The cause of a refusal and its fix. `shown` is a message that need not be repeated. */
+export const Cause = ({
   cause,
-  cure,
-  program,
-  keyLabel,
-  faults,
   outages,
-}: Row): JSX.Element => (
-  <section class="card pane" aria-label="Reason">
-    <h2>
-      {call} <span class="f">{count === 1 ? code : `${code}, ${groupedCountText(count, 'time')}`}</span>
-    </h2>
-    <p class="bad">
-      <WithKeyLinks text={cause} />
-    </p>
+  cure,
+  shown,
+}: Refusal & Readonly<{ shown?: string | undefined }>): JSX.Element => (
+  <>
+    {cause !== shown && (
+      <p class="bad">
+        <WithKeyLinks text={cause} />
+      </p>
+    )}
     {outages && <b class="bad">{`Outage: ${outages.join(' ')}`}</b>}
     {cure !== undefined && (
       <p>
         Fix: <WithKeyLinks text={cure} />
       </p>
     )}
+  </>
+)
+
+const Reason = ({
+  row,
+  row: { call, code, count, caller, resource, program, keyLabel, faults },
+}: Readonly<{ row: Row }>): JSX.Element => (
+  <section class="card pane" aria-label="Reason">
+    <h2>
+      {call} <span class="f">{count === 1 ? code : `${code}, ${groupedCountText(count, 'time')}`}</span>
+    </h2>
+    <Cause {...row} />
     {Object.entries({ Program: program, Caller: caller, Key: keyLabel, Faults: faults?.join('; ') }).map(
       ([name, text]) => text !== undefined && <p key={name} class="f">{`${name}: ${text}`}</p>,
     )}
@@ -84,7 +105,9 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       }),
     [call],
   )
-  const rows = (valueOf(all.value) ?? []).filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)
+  const rows = (valueOf(all.value) ?? [])
+    .map(withAliases)
+    .filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)
   return (
     <>
       <Head title="Refusals" command={WHY}>
@@ -96,7 +119,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         state={all.value}
         name="the refusals"
         heads={HEADS}
-        hint="Call, code, caller or cause"
+        hint="Call, code, caller, key or cause"
         label="Refusals"
         kinds={[{ value: 'all', text: 'All', count: rows.length }]}
         isOf={() => true}
@@ -108,13 +131,16 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
                 {row.call}
               </button>
             </td>
-            <td class="opt">{row.program ?? row.client}</td>
+            <td class="opt cut" title={row.caller}>
+              {personName(row.caller ?? '')}
+            </td>
+            <td class="opt cut">{row.program ?? row.client}</td>
             <td class="answer cut">
               <span class="no">{row.code}</span>
             </td>
           </>
         )}
-        pane={(row) => <Reason {...row} />}
+        pane={(row) => <Reason row={row} />}
       />
     </>
   )

@@ -29,7 +29,7 @@ const rows = computed<ReadonlyArray<Row>>(() =>
       ...user,
       clusterId,
       id: `${clusterId} ${user.username}`,
-      text: `${user.username} ${user.role} ${clusterId}`.toLowerCase(),
+      text: `${user.username} ${user.role} ${clusterId} ${user.locked === 'false' ? '' : 'locked'}`.toLowerCase(),
     })),
   ),
 )
@@ -138,7 +138,14 @@ export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
             </button>
             <NarrowCluster clusterId={row.clusterId} />
           </td>
-          <td class="answer cut">{row.role}</td>
+          <td class="answer cut">
+            {isLockedOut(row) && (
+              <>
+                <span class="no">locked</span>{' '}
+              </>
+            )}
+            {row.role}
+          </td>
           <td class="opt">{flag(row.mfa)}</td>
           <td class="opt">{row.failures}</td>
           <ClusterCell clusterId={row.clusterId} />

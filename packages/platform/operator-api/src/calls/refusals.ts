@@ -41,14 +41,19 @@ export type Refusal = t.TypeOf<typeof Refusal>
 export const RefusalRestart = t.strict({ service: t.string, atMicros: t.number, text: t.string })
 export type RefusalRestart = t.TypeOf<typeof RefusalRestart>
 
+/** One AWS call. A service that calls another on the caller's behalf passes the request's id on. */
+const AwsRequest = t.strict({ requestId: t.string, operation: t.string })
+type AwsRequest = t.TypeOf<typeof AwsRequest>
+
 export const REFUSAL_METHODS = {
   /**
    * The latest refusals, oldest first. `silent` lists the services that did not respond, whose refusals are missing. `outages` are the
    * current outages that keep calls from arriving, so that they leave no refusal. `withSearches` adds `emptySearches`, oldest first.
    * A service gives `sinceMicros`, the start of its list, from which the operator derives `restarts`.
+   * With `request`, the list has only the refusal of that call, and is empty if that is unknown.
    */
   refusals: {
-    params: t.partial({ withSearches: t.boolean }),
+    params: t.partial({ withSearches: t.boolean, request: AwsRequest }),
     result: struct(
       { refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) },
       {
@@ -69,13 +74,15 @@ export type RefusalMethods = typeof REFUSAL_METHODS
 
 /** The maximum number of refusals that a service stores. */
 const REFUSALS_MAX = 200
+/** The maximum number of AWS calls whose refusal can be looked up. */
+const REQUESTS_MAX = 2000
 /** The maximum length of a text, in characters. Messages can quote a caller's input. */
 const TEXT_LENGTH_MAX = 1500
 
 type Optional = 'cure' | 'caller' | 'resource' | 'program' | 'keyLabel' | 'component'
 export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | 'outages' | Optional> &
   Readonly<{ [Name in Optional]?: Refusal[Name] | undefined }> &
-  Readonly<{ faults?: ReadonlyArray<string> | undefined }>
+  Readonly<{ faults?: ReadonlyArray<string> | undefined; request?: AwsRequest | undefined }>
 
 /** The latest refusals of one service, in memory. */
 export interface LatestRefusals {
@@ -84,6 +91,8 @@ export interface LatestRefusals {
   readonly add: (refusal: NewRefusal) => void
   /** The oldest first. */
   readonly all: () => ReadonlyArray<Refusal>
+  /** `undefined` if the call is forgotten, or if its request made several such calls that were refused for different causes. */
+  readonly find?: (request: AwsRequest) => Refusal | undefined
   /** Includes the refusals that `all` has evicted. */
   readonly causes: () => RefusalCauses
 }
@@ -102,13 +111,21 @@ const causeOf = ({ atMicros, call, code, cause, cure, resource }: Refusal): Refu
   ...(isProbe({ call, code }) && { isProbe: true }),
 })
 
+const requestKey = ({ requestId, operation }: AwsRequest): string => `${requestId} ${operation}`
+
 /** `now`: microseconds of Unix time. */
 export const latestRefusals = (now: () => number): LatestRefusals => {
   const kept = new Map<string, Refusal>()
   const counter = causeCounter()
+  const byRequest = new Map<string, Refusal | undefined>()
+  const remember = (key: string, refusal: Refusal): void => {
+    byRequest.set(key, !byRequest.has(key) || byRequest.get(key)?.cause === refusal.cause ? refusal : undefined)
+    const [oldest] = byRequest.keys()
+    if (byRequest.size > REQUESTS_MAX && oldest !== undefined) byRequest.delete(oldest)
+  }
   return {
     sinceMicros: now(),
-    add: ({ faults = [], ...refusal }) => {
+    add: ({ faults = [], request, ...refusal }) => {
       const texts = Object.entries(refusal).flatMap(([name, text]) =>
         text === undefined ? [] : [[name, shortened(text)]],
       )
@@ -123,10 +140,12 @@ export const latestRefusals = (now: () => number): LatestRefusals => {
       } as Refusal
       kept.set(key, added)
       counter.add(causeOf(added))
+      if (request !== undefined) remember(requestKey(request), added)
       const [oldest] = kept.keys()
       if (kept.size > REFUSALS_MAX && oldest !== undefined) kept.delete(oldest)
     },
     all: () => [...kept.values()],
+    find: (request) => byRequest.get(requestKey(request)),
     causes: counter.counted,
   }
 }

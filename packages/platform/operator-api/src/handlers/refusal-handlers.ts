@@ -8,13 +8,13 @@ const RESTARTED = 'A service was restarted, so its earlier refusals are unknown.
 
 /** Lists the refusals of a service in this process. */
 export const refusalHandlers = (
-  { all, causes, sinceMicros: startMicros = 0 }: Omit<LatestRefusals, 'add'>,
+  { all, find, causes, sinceMicros: startMicros = 0 }: Omit<LatestRefusals, 'add'>,
   earlier?: EarlierRefusals,
   emptySearches: () => ReadonlyArray<EmptySearch> = () => [],
 ): ServiceApi<RefusalMethods> => ({
-  refusals: async ({ withSearches }) =>
+  refusals: async ({ withSearches, request }) =>
     E.right({
-      refusals: all(),
+      refusals: request === undefined ? all() : [find?.(request) ?? []].flat(),
       silent: [],
       sinceMicros: startMicros,
       ...(withSearches === true && { emptySearches: emptySearches() }),

@@ -11,7 +11,7 @@ export type LocalRequest = t.TypeOf<typeof LocalRequest>
 
 /**
  * Why a request failed. `code` is for programs (a `CKR_` name at the client socket). `message` is for users, and contains no secret.
- * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix. `reasonCode` and `component` are those of a `Rejection`.
+ * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix. `reasonCode`, `component` and `login` are those of a `Rejection`.
  */
 export const LocalError = struct(
   { code: t.string, message: t.string },
@@ -20,6 +20,7 @@ export const LocalError = struct(
     cure: t.string,
     reasonCode: t.string,
     component: t.keyof({ hsm: null, controller: null, 'client-proxy': null }),
+    login: t.strict({ caller: t.string, cause: t.string }),
   },
 )
 export type LocalError = t.TypeOf<typeof LocalError>
