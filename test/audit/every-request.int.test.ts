@@ -1,8 +1,7 @@
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
-import type { AllActions, FindingsReport, UserHistory } from '@hsmlab/audit'
+import type { ActionPage, FindingsReport, UserHistory } from '@hsmlab/audit'
+import { consoleActions } from '../support/audit/console-actions.ts'
 import { approversIn } from '../support/approvers.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import type { Instance } from '../support/instance.ts'
@@ -14,11 +13,8 @@ import { type Driver, prepareKeys, prepareTokens, runCases, withCli, withDriver 
 
 const shared = shareInstance(test, { permanent: true, args: ['--allow-rule', 'non-sensitive-key'] })
 
-const linesOf = async ({ data }: Instance): Promise<AllActions['lines']> => {
-  const answer = await withControl(data, (control) => control.call('actions', {}))
-  if (E.isLeft(answer)) throw new Error(answer.left.message)
-  return (answer.right.list as AllActions).lines
-}
+const linesOf = async ({ data }: Instance): Promise<ActionPage['rows']> =>
+  (await consoleActions(data, { withLogins: true })).lines.filter(({ kind }) => kind !== 'read')
 
 /** Runs the cases of one client, and compares all new lines of the audit with theirs. */
 const check = async (

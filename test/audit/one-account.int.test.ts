@@ -1,12 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import * as kms from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
-import type { Action, AllActions, CheckResult, UserHistory } from '@hsmlab/audit'
+import type { Action, CheckResult, UserHistory } from '@hsmlab/audit'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { SEED } from '@hsmlab/ports/seed'
 import { checkedClient } from '../kms/clients.ts'
+import { consoleActions } from '../support/audit/console-actions.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import { ADMIN, type CliLogin, type Instance, startInstance } from '../support/instance.ts'
 
@@ -182,7 +181,7 @@ const agrees = (
 /** The instance derives its wall time from a monotonic clock, and each move of the clock is short by the time of a few calls. */
 const TOLERANCE_MILLIS = 250
 
-const named = (lines: AllActions['lines']): ReadonlyArray<ActionSummary> =>
+const named = (lines: UserHistory['lines']): ReadonlyArray<ActionSummary> =>
   lines.map((line) => ({ ...line, name: line.keyNames?.name }))
 
 test('every audit view agrees with what was done: who, what, order and time', async (t) => {
@@ -208,9 +207,7 @@ test('every audit view agrees with what was done: who, what, order and time', as
     )
   }
 
-  const ofConsole = await withControl(instance.data, (control) => control.call('actions', {}))
-  if (E.isLeft(ofConsole)) return t.fail(ofConsole.left.message)
-  agrees(t, 'the console', named((ofConsole.right.list as AllActions).lines), done)
+  agrees(t, 'the console', named((await consoleActions(instance.data, { withLogins: true })).lines), done)
 
   const { key: name = '' } = done.find(({ what }) => what === 'unshared') ?? {}
   const ofKey = done.filter(({ key }) => key === name)

@@ -1,10 +1,9 @@
 import { readFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
-import type { AllActions, UserHistory } from '@hsmlab/audit'
+import type { UserHistory } from '@hsmlab/audit'
 import { connect } from '@hsmlab/node-client'
+import { consoleActions } from '../support/audit/console-actions.ts'
 import { ADMIN, startInstance } from '../support/instance.ts'
 
 /** The instance derives its wall time from a monotonic clock, so the start of the period keeps this distance from the actions. */
@@ -53,9 +52,7 @@ test('the views for people count the session keys of each user in a period, and 
     holders.filter((cells) => cells[12] === 'stored').map(([, , , , who, , why]) => `${who} ${why}`),
     [`${users[0]?.username} owner`, 'admin admin'],
   )
-  const ofConsole = await withControl(data, (control) => control.call('actions', { fromMicros: from.getTime() * 1000 }))
-  if (E.isLeft(ofConsole)) return t.fail(ofConsole.left.message)
-  const { lines } = ofConsole.right.list as AllActions
+  const { lines } = await consoleActions(data, { fromMicros: from.getTime() * 1000 })
   t.deepEqual(
     lines.flatMap(({ kind, what, keyNames }) => (/change|export/.test(kind) ? `${what} ${keyNames?.name}` : [])),
     VERBS.map((what) => `${what} stored`),
@@ -72,7 +69,7 @@ test('the views for people count the session keys of each user in a period, and 
     const whole = await asked<UserHistory>('audit', 'user', username, ...period)
     for (const verb of VERBS) {
       t.regex(text, new RegExp(`session keys +HSM +${verb} .* ${during} +\\d{4}-`))
-      const own = ({ by, what, keyNames }: AllActions['lines'][number]): boolean =>
+      const own = ({ by, what, keyNames }: UserHistory['lines'][number]): boolean =>
         by === username && what === verb && keyNames?.id === 'session keys'
       const inCsv = new RegExp(`"${username}","hsm-\\w+","${verb}","1",.*"session keys"`)
       t.deepEqual(

@@ -67,6 +67,7 @@ const begins = async (
 const createKmsKey = async (): Promise<string> =>
   (await callJson<{ KeyMetadata: { Arn: string } }>(instance.ready.endpoint, 'kms', 'CreateKey')).KeyMetadata.Arn
 
+const ALWAYS = { from: '', to: '' }
 const nowMicros = (): number => Date.now() * 1000
 
 /** The test of each command, in execution order. The type requires a row for every command. */
@@ -104,11 +105,15 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   auditKey: async (t) => {
     const label = "it's $HOME"
     const handle = await makeKey(t, instance, label)
-    await ends(t, commands.auditKey(label), new RegExp(handle))
-    await ends(t, commands.auditKey(handle, 0, nowMicros()), /user1/)
-    await ends(t, commands.auditKey(await createKmsKey()), /root/)
+    await ends(t, commands.auditKey(label, ALWAYS), new RegExp(handle))
+    await ends(t, commands.auditKey(handle, { from: 'yesterday UTC+5:30', to: 'now' }), /user1/)
+    await ends(t, commands.auditKey(await createKmsKey(), ALWAYS), /root/)
   },
-  auditReport: (t) => ends(t, commands.auditReport(nowMicros()), /\.html/),
+  auditActions: async (t) => {
+    await ends(t, commands.auditActions('', '', { from: '2h', to: 'now' }), /\.html/)
+    await ends(t, commands.auditActions('admin', '', ALWAYS), /user1/)
+    await ends(t, commands.auditActions('', '-dash', { from: '-2h', to: '' }), /was ever called "-dash"/, 1)
+  },
   keyTaskCommand: async (t) => {
     const { clusterId = '' } = (await instance.status()).clusters[0] ?? {}
     const command = commands.keyTaskCommand({ task: 'generate', clusterId, label: "-it's $PATH" }, 'user1')

@@ -88,6 +88,7 @@ test.serial(
     await page.locator('code', { hasText: keys[1]?.name ?? '' }).waitFor()
     await page.getByRole('heading', { name: `Key ${ALIAS}` }).waitFor()
     await page.getByLabel('To', { exact: true }).fill('2001-01-01T00:00')
+    await page.keyboard.press('Enter')
     await page.getByText('Nothing in this period.').waitFor()
     t.deepEqual(errors, [])
   },

@@ -166,6 +166,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
     sign: deps.sign,
     keyStory: (params, { onGone }) => deps.history('keyStory', params, onGone),
     actions: (params, { onGone }) => deps.history('actions', params, onGone),
+    keys: (params, { onGone }) => deps.history('keys', params, onGone),
     findings: (params, { onGone }) => deps.history('findings', params, onGone),
     evidence: (params, { onGone }) => deps.history('evidence', params, onGone),
     invite: async (params) => deps.hosts?.invite(params) ?? oneProcess,

@@ -287,8 +287,8 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     awsCalls: {
       logStatus: async () => E.right(logStatus(services)),
       keyStores: async () => E.right({ stores: [...kmsLog.state().stores.values()].map(keyStoreStatus) }),
-      awsCalls: async ({ before }) => {
-        const read = await cloudtrail.calls(before)
+      awsCalls: async (query) => {
+        const read = await cloudtrail.calls(query)
         return E.isLeft(read) ? E.left({ code: read.left._tag, message: "CloudTrail's log cannot be read." }) : read
       },
     },

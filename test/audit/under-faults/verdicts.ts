@@ -1,11 +1,11 @@
 import {
   type Action,
-  allActions,
   type Coverage,
   findings,
   type FindingsReport,
   keyHistory,
   replayDiff,
+  searchActions,
   userHistory,
 } from '@hsmlab/audit'
 import { must } from '../../reset/scene.ts'
@@ -56,7 +56,8 @@ export const verdictsOf = async (
   { fromMicros, toMicros }: CaseTimes,
 ): Promise<Verdicts> => {
   const isOwn = (id = ''): boolean => !id.startsWith('cluster-') || id === clusterId
-  const all = await must(allActions(data, {}))
+  const page = await must(searchActions(data, { withLogins: true, count: Infinity }))
+  const all = { ...page, lines: page.rows.filter(({ kind }) => kind !== 'read').reverse() }
   const verdicts: Record<string, Verdict> = {
     actions: history(all),
     'user bob': history(await must(userHistory(data, 'bob'))),

@@ -2,6 +2,7 @@ export { CLOUDTRAIL, type CloudTrailDefinition, EVENTS_LOG } from './definition.
 export { callTimesOf } from './events/call-times.ts'
 export { eventFold, isLostBatch, linesOfBatch, timeOfBatch } from './events/event-fold.ts'
 export { openEvents, shortLogText } from './events/open-events.ts'
+export { type AwsCall, callOf } from './record/call-summary.ts'
 export { eventNameOf, operationLoggedAs } from './record/event-names.ts'
 export { KMS_KEY, namedResources, shortNameOf } from './record/named-resources.ts'
 export type { TrailRecord } from './record/trail-record.ts'

@@ -19,7 +19,7 @@ import { eventReader } from './events/event-reader.ts'
 import { type DroppedCalls, eventWriter } from './events/event-writer.ts'
 import { markRun } from './events/mark-run.ts'
 import { markingWrongClock } from './events/mark-wrong-clock.ts'
-import { newestCalls } from './events/newest-calls.ts'
+import { type CallQuery, newestCalls } from './events/newest-calls.ts'
 import { noteLoss, openEvents } from './events/open-events.ts'
 import { type AskCauses, recovery } from './events/recover-calls.ts'
 import { MODEL } from './model.ts'
@@ -44,7 +44,7 @@ export type RunningCloudTrail = RunningService &
   Recorder &
   Readonly<{
     /** The newest records, or those before the `before` of an earlier page. */
-    calls: (before?: number) => ReturnType<typeof newestCalls>
+    calls: (query: CallQuery) => ReturnType<typeof newestCalls>
   }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
@@ -103,7 +103,7 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
       markingWrongClock(cloudtrail, writer),
       openCalls,
     ),
-    calls: (before) => newestCalls(cloudtrail.events, before),
+    calls: (query) => newestCalls(cloudtrail.events, query),
     start: () => {
       delivering.wake()
       // Startup must not wait for an unreachable controller.

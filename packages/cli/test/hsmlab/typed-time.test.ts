@@ -6,7 +6,7 @@ import { seededRandom } from '@hsmlab/ports/memory'
 import { SEED } from '@hsmlab/ports/seed'
 import { momentText } from '../../src/hsmlab/replay/moment-text.ts'
 import { typedPoint } from '../../src/hsmlab/replay/place.ts'
-import { type Edge, typedTime } from '../../src/hsmlab/typed-time.ts'
+import { type Edge, typedTime } from '@hsmlab/audit/typed-time'
 
 /** A Thursday. */
 const NOW = Date.parse('2026-05-21T10:30:00Z') * 1000

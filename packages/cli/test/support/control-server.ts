@@ -128,6 +128,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   keyStory: notHere,
   evidence: notHere,
   actions: notHere,
+  keys: notHere,
   findings: notHere,
   chaosInject: async (params) => {
     served.asked.push(params)

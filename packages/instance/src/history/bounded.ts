@@ -1,9 +1,10 @@
-import type { AllActions, FindingsReport, KeyHistory, Action } from '@hsmlab/audit'
+import type { Action, FindingsReport, KeyHistory, ListPage } from '@hsmlab/audit'
 import type { HistoryMethods, ResultOf } from '@hsmlab/operator-api'
 
 /** The maximum length of one list. A key history has five such lists, and must fit into one line of the control socket. */
 const ITEMS_MAX = 250
 const LIST_BYTES_MAX = 140_000
+const PAGE_BYTES_MAX = 800_000
 const FINDINGS_MAX = 1000
 const FINDINGS_BYTES_MAX = 800_000
 const CUSTODY_BYTES_MAX = 16_000
@@ -20,19 +21,26 @@ const fitting = <A>(items: ReadonlyArray<A>, itemsMax = ITEMS_MAX, bytesMax = LI
 const isRare = ({ kind }: Action): boolean => kind === 'change' || kind === 'export'
 
 /** The newest lines of a history. Changes have priority over uses. */
-const newestLines = <A extends Action>(lines: ReadonlyArray<A>, scale = 1): ReadonlyArray<A> => {
+const newestLines = (lines: ReadonlyArray<Action>): ReadonlyArray<Action> => {
   const newestFirst = lines.toReversed()
-  const newest = (some: ReadonlyArray<A>) => fitting(some, scale * ITEMS_MAX, scale * LIST_BYTES_MAX)
-  const kept = new Set([...newest(newestFirst.filter(isRare)), ...newest(newestFirst.filter((line) => !isRare(line)))])
+  const kept = new Set([
+    ...fitting(newestFirst.filter(isRare)),
+    ...fitting(newestFirst.filter((line) => !isRare(line))),
+  ])
   return lines.filter((line) => kept.has(line))
 }
 
-/** Truncates a list of actions to less than a megabyte. It has only one long list, which may therefore be three times as long. */
-export const boundedActions = (whole: AllActions): ResultOf<HistoryMethods['actions']> => {
-  const lines = newestLines(whole.lines, 3)
-  const list = { ...whole, lines, gaps: whole.gaps.slice(0, NAMES_MAX), broken: whole.broken.slice(0, NAMES_MAX) }
-  return { list, omitted: { lines: whole.lines.length - lines.length } }
-}
+/** Truncates a page to less than a megabyte. The next page starts after the last row that fits. */
+export const boundedPage = (
+  whole: ListPage<object> & Partial<Pick<KeyHistory, 'gaps' | 'broken'>>,
+): ResultOf<HistoryMethods['actions']> => ({
+  page: {
+    ...whole,
+    rows: fitting(whole.rows, Infinity, PAGE_BYTES_MAX),
+    gaps: whole.gaps?.slice(0, NAMES_MAX),
+    broken: whole.broken?.slice(0, NAMES_MAX),
+  },
+})
 
 const grantsIn = (keys: KeyHistory['keys']): number =>
   keys.reduce((sum, key) => sum + (key.kind === 'kms' ? key.grants.length : 0), 0)

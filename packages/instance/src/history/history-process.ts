@@ -1,8 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { allActions, answerSigning, checkEvidence, clockLosses, faultLosses, findings, keyHistory } from '@hsmlab/audit'
+import {
+  answerSigning,
+  checkEvidence,
+  clockLosses,
+  faultLosses,
+  findings,
+  keyHistory,
+  searchActions,
+  searchKeys,
+} from '@hsmlab/audit'
 import { HISTORY_METHODS, type Problem } from '@hsmlab/operator-api'
-import { boundedActions, boundedFindings, boundedHistory } from './bounded.ts'
+import { boundedFindings, boundedHistory, boundedPage } from './bounded.ts'
 import { lowerPriority } from './lower-priority.ts'
 import { type HistoryCrash, type HistoryRequest, isUrgent } from './messages.ts'
 
@@ -15,9 +24,10 @@ const resultOf = async ({ dataDirectory, method, params }: HistoryRequest): Prom
     const period = { from: params.fromMicros, to: params.toMicros }
     return E.map(boundedHistory)(await keyHistory(dataDirectory, params.name, period))
   }
-  if (method === 'actions' && HISTORY_METHODS.actions.params.is(params)) {
-    return E.map(boundedActions)(await allActions(dataDirectory, { from: params.fromMicros, to: params.toMicros }))
-  }
+  if (method === 'actions' && HISTORY_METHODS.actions.params.is(params))
+    return E.map(boundedPage)(await searchActions(dataDirectory, params))
+  if (method === 'keys' && HISTORY_METHODS.keys.params.is(params))
+    return E.map(boundedPage)(await searchKeys(dataDirectory, params))
   if (method === 'findings' && HISTORY_METHODS.findings.params.is(params)) {
     const { atMicros } = params
     const found = await findings(dataDirectory, atMicros === undefined ? {} : { at: { _tag: 'time', atMicros } })

@@ -1,7 +1,6 @@
 /** Replay and verification of logs that the caller supplies. This needs no data folder, and also runs in a browser. */
 export { verifyAuditBatch } from './records/verdicts.ts'
 export { keptLogs } from './logs/kept-logs.ts'
-export { hsmAlgorithm } from './keys/algorithms.ts'
 export { isUsesLog } from './logs/log-identity.ts'
 export type { LogSource, Logs } from './logs/log-source.ts'
 export type { NotableChange } from './replay/notable-events.ts'
@@ -17,11 +16,23 @@ export { hsmKeyHistoryIn } from './key-history/build-key-history.ts'
 export type { Finding, FindingsReport, Remediation } from './findings/finding.ts'
 export { dependantsOf } from './keys/dependants.ts'
 export { kmsKeysIn } from './keys/kms-keys.ts'
-export { type Action, type ActionTotal, ALL_SESSION_KEYS, byTime } from './actions/action.ts'
-export type { AllActions } from './actions/all-actions.ts'
-export { hsmActivityIn, type NamedAction, namedAction } from './actions/hsm-activity.ts'
-export { countSessionKeys } from './actions/count-session-keys.ts'
-export { isCloneRoutine } from './actions/clone-routine.ts'
+export { type Action, type ActionTotal, ALL_SESSION_KEYS, type Coverage } from './actions/action.ts'
+export { isInSpan } from './actions/in-span.ts'
+export { aliasesEver, namesOfRecord } from './keys/search-names.ts'
+export { regionClock } from './replay/when.ts'
+export { type ActionPage, type ActionRow, keyTitleOf } from './search/action-page.ts'
+export { hsmActionPageIn } from './search/in-hsm-logs.ts'
+export {
+  describeKey,
+  type KeyDescription,
+  type KeyKind,
+  type KeyPage,
+  keyPageIn,
+  keyPages,
+  type KeyRow,
+  newestKeyFirst,
+} from './search/key-page.ts'
+export { type ListPage, listPages } from './search/list-page.ts'
 export { removedClonesIn } from './replay/restore-clones.ts'
 export { personText } from './actions/person.ts'
 export { countOf, isOfKind, outcomePrefix } from './report/counts.ts'

@@ -76,13 +76,27 @@ export const prepareExercise = (exercise: Exercise, dataDirectory: string): Comm
 export const ofStep = (step: Step, ...parts: ReadonlyArray<'command' | 'look'>): CommandView =>
   commandView(parts.flatMap((part) => step[part] ?? []).join('\n'))
 
-/** The period is in microseconds of the Region's time. */
-export const auditKey = (name: string, fromMicros?: number, toMicros?: number): CommandView =>
-  commandView(`hsmlab audit key ${shellWord(name)}${timeOption('from', fromMicros)}${timeOption('to', toMicros)}`)
+/** The arguments of `--from` and `--to`. An empty text leaves its option out. */
+export type TypedPeriod = Readonly<Record<'from' | 'to', string>>
 
-/** `toMicros` is in the Region's time. */
-export const auditReport = (toMicros?: number): CommandView =>
-  commandView(`hsmlab audit report${timeOption('to', toMicros)}`)
+const periodOptions = (period: TypedPeriod): string =>
+  Object.entries(period)
+    .map(([name, text]) => (text === '' ? '' : ` --${name} ${shellWord(text)}`))
+    .join('')
+
+const ofName = (command: string, name: string, options: string): CommandView =>
+  commandView(
+    `${command} ${name.startsWith('-') ? `${options} -- ${shellWord(name)}`.trim() : `${shellWord(name)}${options}`}`,
+  )
+
+export const auditKey = (name: string, period: TypedPeriod): CommandView =>
+  ofName('hsmlab audit key', name, periodOptions(period))
+
+/** The command that lists the actions on a key, or else of a user, or else of everybody. */
+export const auditActions = (user: string, key: string, period: TypedPeriod): CommandView =>
+  user === '' && key === ''
+    ? commandView(`hsmlab audit report${periodOptions(period)}`)
+    : ofName(`hsmlab audit ${key === '' ? 'user' : 'key'}`, key || user, `${periodOptions(period)} --all`)
 
 /** Selects the cluster for a command of CloudHSM CLI. */
 export const inCluster = (command: CommandView, clusterId: string | undefined): CommandView =>

@@ -29,6 +29,18 @@ export const subject = signal('')
 /** The id of the selected cluster. Empty for all clusters. */
 export const clusterInRoute = signal('')
 
+const FILTERS = ['search', 'kind', 'user', 'key', 'from', 'to', 'show'] as const
+export type Filter = (typeof FILTERS)[number]
+
+/** The filters of the current view. A link to another view drops them. */
+const filters = signal<Readonly<Partial<Record<Filter, string>>>>({})
+
+/** Empty if the filter is not set. */
+export const filter = (name: Filter): string => filters.value[name] ?? ''
+export const setFilter = (name: Filter, value: string): void => {
+  filters.value = { ...filters.peek(), [name]: value }
+}
+
 const isView = (text: string): text is View => VIEWS.some((name) => name === text)
 
 /** A stray `%` stays as it is. */
@@ -41,7 +53,8 @@ const decoded = (text: string): string => {
 }
 
 /** ARNs and aliases stay readable. */
-const encoded = (text: string): string => encodeURIComponent(text).replaceAll('%3A', ':').replaceAll('%2F', '/')
+const encoded = (text: string): string =>
+  encodeURIComponent(text.toWellFormed()).replaceAll('%3A', ':').replaceAll('%2F', '/')
 
 /** Parses the route from a fragment like `#keys/0x0000611d82000005?cluster=cluster-yhog7tu2zpp&at=2026-12-22T14:12:50.000000Z`. */
 const read = (): void => {
@@ -52,12 +65,14 @@ const read = (): void => {
     view.value = name === 'key' && about === '' ? 'keys' : isView(name) ? name : 'region'
     subject.value = decoded(about)
     clusterInRoute.value = parameters.get('cluster') ?? ''
+    filters.value = Object.fromEntries(FILTERS.map((each) => [each, parameters.get(each) ?? '']))
     moment.value = readMicros(parameters.get('at') ?? '')
   })
 }
 
-export const hrefOf = (name: View, about = ''): string => {
+export const hrefOf = (name: View, about = '', chosen: typeof filters.value = {}): string => {
   const query = [
+    ...Object.entries(chosen).flatMap(([each, value]) => (value === '' ? [] : `${each}=${encoded(value)}`)),
     ...(clusterInRoute.value === '' ? [] : [`cluster=${encoded(clusterInRoute.value)}`]),
     ...(moment.value === undefined ? [] : [`at=${exactly(moment.value)}`]),
   ].join('&')
@@ -75,14 +90,19 @@ export const followAddress = (): void => {
     known = location.hash
     read()
   })
-  const address = computed(() => hrefOf(view.value, subject.value))
-  const write = inTurns(async () => {
+  const address = computed(() => hrefOf(view.value, subject.value, filters.value))
+  const writeNow = (): boolean => {
     // The user may have entered another URL that `read` has not processed yet.
-    if (location.hash !== known || known === address.peek()) return
+    if (location.hash !== known || known === address.peek()) return false
     history.replaceState(null, '', address.peek())
     known = location.hash
-    await new Promise((resolve) => setTimeout(resolve, WRITE_MILLIS))
+    return true
+  }
+  const write = inTurns(async () => {
+    if (writeNow()) await new Promise((resolve) => setTimeout(resolve, WRITE_MILLIS))
   })
+  // Back returns to the URL that a link or the menu has left, so it must have the last keystroke.
+  for (const type of ['click', 'change']) addEventListener(type, writeNow, { capture: true })
   effect(() => {
     void address.value
     write()

@@ -27,6 +27,7 @@ const UNLIMITED: ReadonlySet<string> = new Set<keyof Handlers>([
   'runScenario',
   'keyStory',
   'actions',
+  'keys',
   'findings',
   'evidence',
   'sign',

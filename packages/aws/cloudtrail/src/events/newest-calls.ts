@@ -1,26 +1,32 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ReadFailure } from '@hsmlab/event-store'
+import type { AwsCallMethods, ParamsOf, ResultOf } from '@hsmlab/operator-api'
+import { callOf, matchesFilter } from '../record/call-summary.ts'
 import type { EventReader } from './event-reader.ts'
 
-/** Call records as JSON lines, newest first. `before`: the position of the next, older page, if there is one. */
-export type CallPage = Readonly<{ calls: ReadonlyArray<string>; before?: number }>
+export type CallQuery = ParamsOf<AwsCallMethods['awsCalls']>
 
 const CALLS_MIN = 200
+/** A search pauses after this many records, so that other requests do not wait for it. */
+const SCANNED_MAX = 2000
 
 /**
- * Reads a page of at least 200 records, from the batches before `before` or from the end of the log. It covers all accounts and Regions,
- * and includes data events.
+ * Reads the records of the batches from `after` up to `before`, newest first, until it has 200 matches. It covers all accounts and
+ * Regions, and includes data events.
  */
 export const newestCalls = async (
   reader: EventReader,
-  before = reader.end(),
-): Promise<E.Either<ReadFailure, CallPage>> => {
+  { before = reader.end(), after = 0, filter }: CallQuery,
+): Promise<E.Either<ReadFailure, ResultOf<AwsCallMethods['awsCalls']>>> => {
   const calls: string[] = []
-  let next = 0
-  const read = await reader.backwards(before, ({ position, text }) => {
-    if (text !== '') calls.push(...text.split('\n').reverse())
+  const isMatch = filter && matchesFilter(filter)
+  let [next, scanned] = [0, 0]
+  const read = await reader.backwards(before > after ? before : 0, ({ position, text }) => {
+    const lines = text === '' ? [] : text.split('\n').reverse()
+    calls.push(...(isMatch === undefined ? lines : lines.filter((line) => isMatch(callOf(line)))))
     next = position
-    return calls.length < CALLS_MIN
+    scanned += lines.length
+    return position > after && calls.length < CALLS_MIN && scanned < SCANNED_MAX
   })
-  return E.map(() => ({ calls, ...(next > 0 && { before: next }) }))(read)
+  return E.map(() => ({ calls, end: before, ...(next > after && { before: next }) }))(read)
 }

@@ -14,7 +14,7 @@ import { type Colour, colourFor, verbatim } from '../colour.ts'
 import { FolderNeeded } from '../instance-address.ts'
 import { missingFolderText, otherFolderText } from '../missing-folder.ts'
 import { EXIT, type ExitCode, type Outcome } from '../outcome.ts'
-import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
+import { type Edge, TIME_EXPECTED, typedTime } from '@hsmlab/audit/typed-time'
 import { withHints, writeText } from '../write-text.ts'
 
 export type HsmlabIo = Readonly<{

@@ -5,7 +5,7 @@ import { findPoint, type HistoryPoint, parseReference, type TypedPoint } from '@
 import { isUsesLog } from '@hsmlab/audit/replay'
 import { type AsyncResult, OPERATOR_LOG, type Problem } from '@hsmlab/operator-api'
 import { REGION_LOGS } from '@hsmlab/region/services'
-import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
+import { type Edge, TIME_EXPECTED, typedTime } from '@hsmlab/audit/typed-time'
 
 const invalid = (text: string): E.Either<Problem, never> =>
   E.left({

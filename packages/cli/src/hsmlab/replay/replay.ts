@@ -20,7 +20,7 @@ import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult, withVerdi
 import { ownShell } from '../own-shell.ts'
 import type { Context } from '../program/context.ts'
 import { isSplitTime } from '../program/split-times.ts'
-import type { Edge } from '../typed-time.ts'
+import type { Edge } from '@hsmlab/audit/typed-time'
 import { withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
 import { disruptionsText } from './disruptions-text.ts'

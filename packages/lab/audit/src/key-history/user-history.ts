@@ -10,14 +10,14 @@ import { withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import type { Span } from '../replay/when.ts'
 import type { ActionTotal, Coverage } from '../actions/action.ts'
-import { activityIn } from '../actions/activity.ts'
+import { type Activity, activityIn } from '../actions/activity.ts'
 import { OBJECT_CALLS } from '../actions/blind-spots.ts'
 import type { HistoryScope } from '../actions/clone-routine.ts'
 import { countSessionKeys } from '../actions/count-session-keys.ts'
 import { type KeyNames, type NamedAction, namedAction } from '../actions/hsm-activity.ts'
-import { LOCKED } from '../actions/hsm-user-actions.ts'
 import { isHsmUser, namesOfPerson, personText } from '../actions/person.ts'
 import { totalsOf } from '../actions/totals.ts'
+import { type UserFilter, userFilter } from '../actions/user-filter.ts'
 
 export type NamedHolder = Holder & Readonly<{ keyNames?: KeyNames | undefined }>
 
@@ -47,40 +47,36 @@ const unknownUser = (name: string, everybody: ReadonlyArray<string>, { broken }:
   return { code: 'UserUnknown', message: [notFound, ...broken.map(({ message }) => message)].join('\n') }
 }
 
-/** Like `userHistory`, on logs that are already open. */
-export const userHistoryIn = async (logs: Logs, name: string, period: HistoryScope): AsyncResult<UserHistory> => {
-  const wanted = name.trim().toLowerCase()
-  const matches = new Map<string, boolean>([['', false]])
-  const isMatch = (by: string): boolean => {
-    if (!matches.has(by))
-      matches.set(
-        by,
-        namesOfPerson(by).some((each) => each.toLowerCase() === wanted),
-      )
-    return matches.get(by) === true
-  }
-  const found = await activityIn(logs, period, ({ by, credentials, what, targetUser = '', targetUsers = [] }) => {
-    // A person whose credentials only hsmlab has used is known, and has done nothing.
-    if (credentials !== undefined) isMatch(credentials)
-    const isTarget =
-      ((by !== '' || what === LOCKED || what.startsWith('restored')) && isMatch(targetUser)) ||
-      targetUsers.some(isMatch)
-    return isMatch(by) || isTarget
-  })
+/** The actions of one person. Fails if no record of any time names this person. */
+export const userActivityIn = async (
+  logs: Logs,
+  { name, wanted, isMatch, isWanted, everybody }: UserFilter,
+  period: HistoryScope,
+): AsyncResult<Activity & Readonly<{ users: ReadonlyArray<string>; hasAccount: boolean }>> => {
+  const found = await activityIn(logs, period, isWanted)
   if (E.isLeft(found)) return found
-  const { actions, span, namesOf, secondLines: _lines, index, keys: _keys, accounts, ...coverage } = found.right
-  const hasAccount = accounts.hsms.values().some((hsm) => hsm.accounts.has(wanted)) && isMatch(wanted)
-  const everybody = [...matches.keys()].filter((by) => by !== '')
-  const users = everybody.filter((by) => matches.get(by) === true).sort()
-  if (users.length === 0) return E.left(withResetNote(unknownUser(name, everybody, coverage), coverage))
-  const blindSpots = (coverage.blindSpots ?? []).filter((text) =>
+  const activity = found.right
+  const hasAccount = activity.accounts.hsms.values().some((hsm) => hsm.accounts.has(wanted)) && isMatch(wanted)
+  const users = everybody().filter(isMatch).sort()
+  if (users.length === 0) return E.left(withResetNote(unknownUser(name, everybody(), activity), activity))
+  const blindSpots = (activity.blindSpots ?? []).filter((text) =>
     users.some((by) => isHsmUser(by) !== (text === OBJECT_CALLS)),
   )
+  return E.right({ ...activity, blindSpots, users, hasAccount })
+}
+
+/** Like `userHistory`, on logs that are already open. */
+export const userHistoryIn = async (logs: Logs, name: string, period: HistoryScope): AsyncResult<UserHistory> => {
+  const filter = userFilter(name)
+  const found = await userActivityIn(logs, filter, period)
+  if (E.isLeft(found)) return found
+  const { actions, span, namesOf, secondLines: _lines, index, keys: _keys, ...rest } = found.right
+  const { accounts, users, hasAccount, ...coverage } = rest
   const listed = period.isWhole === true ? actions : countSessionKeys(index, actions)
   const lines = listed.map((action) => namedAction({ namesOf }, action))
-  const history = { users, ...span, totals: totalsOf(lines), ...coverage, blindSpots, lines }
+  const history = { users, ...span, totals: totalsOf(lines), ...coverage, lines }
   if (!hasAccount) return E.right(history)
-  const { holders, unknown } = (await holdersIn(logs, index, accounts, [], { ...period, span })).ofUser(wanted)
+  const { holders, unknown } = (await holdersIn(logs, index, accounts, [], { ...period, span })).ofUser(filter.wanted)
   const named = holders.map((holder) => ({ ...holder, keyNames: namesOf(holder) }))
   return E.right({ ...history, access: { holders: named, unknown } })
 }

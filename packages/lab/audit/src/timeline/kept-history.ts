@@ -134,6 +134,12 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
         readers.delete(log)
         changed.add(log)
       }
+      // The rest of a log that is no longer offered cannot be read. If its HSM returns, a new reader starts again.
+      for (const [log, reader] of readers) {
+        if (hsmIds?.includes(log) !== false || reader.progress().read >= reader.progress().total) continue
+        readers.delete(log)
+        changed.add(log)
+      }
       for (const log of changed) line.forget(log)
       return { changed, isNew: isNew || changed.size > 0 }
     },

@@ -24,10 +24,10 @@ const recordsOf = (facts: ReadonlyArray<HsmFact>): ReadonlyArray<string> => {
 }
 
 /** A fake instance with one HSM. `asked` collects the record ranges that were read. */
-const serving = (served: { events: ReadonlyArray<HsmEvent>; asked: string[] }): Call =>
+const serving = (served: { events: ReadonlyArray<HsmEvent>; asked: string[]; isGone?: boolean }): Call =>
   (async (method: string, params: { from: number; to: number }, receive?: (event: unknown) => void) => {
     const facts = factsOf(served.events)
-    if (method === 'logs') return E.right({ logs: [{ log: FIRST, length: facts.length }] })
+    if (method === 'logs') return E.right({ logs: served.isGone ? [] : [{ log: FIRST, length: facts.length }] })
     if (method === 'liveState') {
       receive?.({ bytes: toBase64(utf8Bytes(canonicalHsmState(facts.reduce(evolveHsm, blankHsm())))) })
       return E.right({ length: facts.length, digest: '' })
@@ -86,4 +86,17 @@ test('a log whose earlier records changed is read again', async (t) => {
   await kept.update()
   t.deepEqual(await kept.at(undefined, countKeys), [[7, 6]])
   t.is(kept.events().length, 6)
+})
+
+test('a log that goes away before it is read to its end is not requested again, and does not hold up the progress', async (t) => {
+  const served = { events: [provisioned(FIRST, 7), ...keys], asked: [] as string[], isGone: false }
+  const kept = keep(served)
+  await kept.update()
+  Object.assign(served, { asked: [], isGone: true })
+  await kept.update()
+  t.false(await kept.readPast())
+  t.deepEqual([served.asked, kept.progress()], [[], { read: 0, total: 0 }])
+  served.isGone = false
+  await kept.update()
+  t.deepEqual(await kept.at(undefined, countKeys), [[21, 20]])
 })

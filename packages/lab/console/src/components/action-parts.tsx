@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type Action, type AllActions, outcomePrefix, resetNotes } from '@hsmlab/audit/replay'
+import { type Action, type Coverage, outcomePrefix, resetNotes } from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/base'
 import { prove } from '../commands.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'
@@ -40,12 +40,7 @@ export const Proofs = ({ action: { reference, moreReferences = [] } }: Readonly<
 )
 
 /** Notices of resets, of unreadable logs, of periods with lost records, and of what no log records. */
-export const Losses = ({
-  broken,
-  gaps,
-  resets,
-  blindSpots = [],
-}: Pick<AllActions, 'broken' | 'gaps' | 'resets' | 'blindSpots'>): JSX.Element => (
+export const Losses = ({ broken = [], gaps = [], resets, blindSpots = [] }: Partial<Coverage>): JSX.Element => (
   <>
     {resetNotes({ resets }).map((note) => (
       <p key={note} class="notice">

@@ -1,10 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type ListPage, listPages } from '@hsmlab/audit/replay'
 import { handleText, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditActionText, type AuditOpcode, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import type { ListQuery } from '@hsmlab/operator-api'
 import type { SignedAuditHead } from '@hsmlab/protocol'
 import type { Call } from '../operator/http-calls.ts'
 import { type AuditStream, auditStream, type StringTable, stringTable } from './audit-stream.ts'
-import { type ListQuery, listPages, type Page } from './page.ts'
+import type { KeyList } from './key-list.ts'
 
 export type AuditRow = Readonly<{
   /** The id of the HSM and the number of the record. */
@@ -25,8 +27,8 @@ export type AuditRow = Readonly<{
 export type AuditVerdict = Readonly<{ hsmId: HsmId; records: number; signedUpTo: number; defects: number }>
 
 export type AuditKind = 'all' | 'refused'
-export type AuditQuery = ListQuery<AuditKind> & Readonly<{ atMicros?: number }>
-export type AuditPage = Page<AuditRow, AuditKind> & Readonly<{ verdicts: ReadonlyArray<AuditVerdict> }>
+export type AuditQuery = ListQuery & Readonly<{ atMicros?: number }>
+export type AuditPage = ListPage<AuditRow, AuditKind> & Readonly<{ verdicts: ReadonlyArray<AuditVerdict> }>
 
 /** The number of records per request. A larger batch would block the worker's other responses. */
 const BATCH_SIZE = 2000
@@ -40,7 +42,8 @@ export type AuditReading = Readonly<{ isNew: boolean; unread: number; problem: s
 export interface AuditLog {
   /** Reads the new records, and a batch of older records if the last page needed them. */
   readonly readOn: () => Promise<AuditReading>
-  readonly page: (query: AuditQuery) => AuditPage
+  /** `version` changes when the names of keys may have changed. */
+  readonly page: (query: AuditQuery, version?: number) => AuditPage
 }
 
 /** The records up to a moment, the newest first. */
@@ -70,7 +73,7 @@ const itemsUntil = (
 /** `batch` is the number of records per request and HSM. */
 export const auditLog = (
   call: Call,
-  labelOf: (handle: number) => string,
+  { labelOf, namesOf }: Pick<KeyList, 'labelOf' | 'namesOf'>,
   clusterOf: (hsmId: HsmId) => string | undefined,
   batch = BATCH_SIZE,
 ): AuditLog => {
@@ -111,7 +114,8 @@ export const auditLog = (
     textOf: (item) => {
       const row = rowOf(item)
       const response = row.responseCode === 0 ? 'success' : `refused ${row.responseCode}`
-      return `${row.opcode} ${row.userName} ${auditActionText(row)} ${row.key} ${response}`.toLowerCase()
+      const names = row.keyHandle === undefined ? [] : [handleText(row.keyHandle), ...namesOf(row.keyHandle)]
+      return [row.opcode, row.userName, auditActionText(row), ...names, response].join(' ')
     },
     idOf: (item) => {
       const [hsmId, , sequence] = streamAt(item)
@@ -171,15 +175,15 @@ export const auditLog = (
       const unread = [...streams.values()].reduce((sum, stream) => sum + stream.low(), 0)
       return { isNew, unread, problem }
     },
-    page: ({ atMicros = Infinity, clusterId, ...query }) => {
+    page: ({ atMicros = Infinity, clusterId, ...query }, version = 0) => {
       const selected = order.filter((hsmId) => clusterId === undefined || clusterOf(hsmId) === clusterId)
       const ends = order.map((hsmId) => `${streams.get(hsmId)?.low()} ${streams.get(hsmId)?.high()}`)
-      const name = [atMicros, ...selected, ...ends].join()
+      const name = [atMicros, version, ...selected, ...ends].join()
       const wanted = new Map([...streams].filter(([hsmId]) => selected.includes(hsmId)))
       if (list?.name !== name) list = { name, items: itemsUntil(order, wanted, atMicros) }
       const page = pageOf(list.items, query)
-      const isAtEnd = order.length > 0 && query.from + query.count >= page.total
-      isOlderWanted ||= query.search !== '' || query.which !== 'all' || isAtEnd
+      const isAtEnd = order.length > 0 && page.from + page.rows.length >= page.total
+      isOlderWanted ||= Boolean(query.search) || query.which === 'refused' || isAtEnd
       return {
         ...page,
         verdicts: selected.map((hsmId) => {

@@ -16,10 +16,10 @@ export const labelOf = (handle: number): string => {
 /** Fetches labels whenever a view requests a new label or the logs grow. */
 export const followLabels = (ask: Ask): void => {
   const refresh = inTurns(async () => {
-    const unknown = [...labels.peek()].flatMap(([handle, label]) => (label === '' ? [handle] : []))
-    if (unknown.length === 0) return
-    const found = await ask({ kind: 'labels', handles: unknown })
-    if (found.length > 0) labels.value = new Map([...labels.peek(), ...found])
+    if (labels.peek().size === 0) return
+    const found = await ask({ kind: 'labels', handles: [...labels.peek().keys()] })
+    if (found.some(([handle, label]) => labels.peek().get(handle) !== label))
+      labels.value = new Map([...labels.peek(), ...found])
   })
   effect(() => {
     void [news.value, labels.value.size]

@@ -1,77 +1,27 @@
-import { fromBase64, utf8Text } from '@hsmlab/base'
-import { handleText, LANE_SIZE } from '@hsmlab/domain'
+import { handleText } from '@hsmlab/domain'
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
-import { hsmAlgorithm, type KeptMoment, mergedKeys } from '@hsmlab/audit/replay'
-import { CLASSES } from '../key-classes.ts'
-import { type ListQuery, listPages, type Page } from './page.ts'
+import {
+  describeKey,
+  type KeptMoment,
+  type KeyDescription,
+  type KeyPage,
+  keyPages,
+  type KeyRow,
+  mergedKeys,
+  namesOfRecord,
+  newestKeyFirst,
+} from '@hsmlab/audit/replay'
+import type { ListQuery } from '@hsmlab/operator-api'
 
-/** A key as the HSMs hold it at the selected time. The `hsmIds` of a deleted key have missed the deletion. */
-export type KeyRow = Readonly<{
-  /** The reference of the key, as the command line writes it. With several clusters it is `CLUSTER/REFERENCE`. */
-  id: string
-  clusterId: string
-  /** The alias of the KMS key whose material this is. */
-  alias: string | undefined
-  handle: number
-  label: string
-  owner: string
-  type: string
-  class: string
-  hsmIds: ReadonlyArray<string>
-  isDeleted: boolean
-  /** Whether the key is missing on some HSM of its cluster. */
-  isPartly: boolean
-}>
+/** What the logs have said about a key. A deleted key keeps its last description. */
+type KnownKey = { description: KeyDescription; names: ReadonlyArray<string>; createdMicros: number; lastMicros: number }
 
-export type KeyKind = 'all' | 'partly' | 'deleted'
-export type KeyQuery = ListQuery<KeyKind>
-export type KeyPage = Page<KeyRow, KeyKind>
-
-type KeyDescription = Readonly<{ label: string; owner: string; type: string; class: string; text: string }>
-type KeyCreation = Readonly<{ atMicros: number }> & KeyDescription
-type Entry = Readonly<{
-  id: string
-  clusterId: string
-  alias: string | undefined
-  handle: number
-  named: KeyDescription
-  hsmIds: ReadonlyArray<string>
-  madeMicros: number
-  isDeleted: boolean
-  isPartly: boolean
-}>
-
-const UNKNOWN: KeyDescription = { label: '', owner: '', type: '', class: '', text: '' }
-
-const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): KeyDescription => {
-  const label = utf8Text(fromBase64(mutable.CKA_LABEL)) ?? ''
-  const [type, kind] = [hsmAlgorithm(fixed).name, CLASSES[fixed.CKA_CLASS]]
-  return {
-    label,
-    owner,
-    type,
-    class: kind,
-    text: [label, owner, type, kind, handleText(handle)].join(' ').toLowerCase(),
-  }
-}
+const UNKNOWN: KeyDescription = { label: '', owner: '', type: '', class: '' }
 
 const recordsIn = ({ event }: HsmFact): ReadonlyArray<KeyRecord> => {
-  switch (event.type) {
-    case 'KeyGenerated':
-    case 'KeyCreated':
-    case 'KeyInserted':
-      return [event.record]
-    case 'KeyPairGenerated':
-      return [event.publicRecord, event.privateRecord]
-    default:
-      return []
-  }
+  if (event.type === 'KeyPairGenerated') return [event.publicRecord, event.privateRecord]
+  return 'record' in event && 'mutable' in event.record && 'owner' in event.record ? [event.record] : []
 }
-
-const rowOf = ({ named: { text: _text, ...names }, madeMicros: _made, ...entry }: Entry): KeyRow => ({
-  ...entry,
-  ...names,
-})
 
 type KeyHolders = { record?: KeyRecord; readonly hsmIds: string[] }
 
@@ -89,70 +39,76 @@ const keysOn = (hsms: KeptMoment['hsms']): ReadonlyMap<number, KeyHolders> => {
   return found
 }
 
-/** Filters and sorts keys in the worker, so that the page receives only the visible keys. */
+/** Lists the keys that the HSMs hold at a moment, fast enough for the slider of the time bar. The instance answers searches. */
 export interface KeyList {
-  /** Records when a key was created, and remembers its name in case it is deleted. */
+  /** Facts may arrive in any order. */
   readonly see: (fact: HsmFact) => void
-  /** The label that a key was created with. Empty if it has none or is not loaded yet. */
+  /** Adds what the instance knows from the logs of HSMs that have left. */
+  readonly complete: (row: KeyRow) => void
+  /** The last label of a key. Empty if it has none or is not loaded yet. */
   readonly labelOf: (handle: number) => string
+  /** Every label and id that a key has had. */
+  readonly namesOf: (handle: number) => ReadonlyArray<string>
   /** `name` identifies the moment: equal names must mean equal keys. */
-  readonly page: (moment: KeptMoment, name: string, query: KeyQuery) => KeyPage
+  readonly page: (moment: KeptMoment, name: string, query: ListQuery) => KeyPage
 }
 
 export const keyList = (): KeyList => {
-  const created = new Map<number, KeyCreation>()
-  const names = new WeakMap<KeyRecord, KeyDescription>()
-  let kept: Readonly<{ name: string; entries: ReadonlyArray<Entry> }> | undefined
-  const pageOf = listPages<Entry, KeyRow, KeyKind>({
-    textOf: ({ named: { text }, handle, alias }) =>
-      alias === undefined ? text || handleText(handle) : `${text} ${alias.toLowerCase()}`,
-    idOf: ({ id }) => id,
-    isOf: { all: () => true, partly: ({ isPartly }) => isPartly, deleted: ({ isDeleted }) => isDeleted },
-    rowOf,
-  })
+  const known = new Map<number, KnownKey>()
+  const descriptions = new WeakMap<KeyRecord, KeyDescription>()
+  let kept: Readonly<{ name: string; rows: ReadonlyArray<KeyRow> }> | undefined
+  const pageOf = keyPages()
+  const namesOf = (handle: number): ReadonlyArray<string> => known.get(handle)?.names ?? []
 
-  const named = (record: KeyRecord): KeyDescription => names.getOrInsertComputed(record, nameKey)
+  const note = (handle: number, description: KeyDescription, names: ReadonlyArray<string>, atMicros: number): void => {
+    const key = known.getOrInsert(handle, { description, names, createdMicros: atMicros, lastMicros: atMicros })
+    if (atMicros >= key.lastMicros) Object.assign(key, { description, lastMicros: atMicros })
+    key.createdMicros = Math.min(key.createdMicros, atMicros)
+    key.names = [...new Set([...key.names, ...names])]
+  }
 
-  const entriesOf = ({ hsms, region }: KeptMoment, selected: string | undefined): ReadonlyArray<Entry> => {
+  const rowsOf = ({ hsms, region }: KeptMoment, selected: string | undefined): ReadonlyArray<KeyRow> => {
     // KMS uses the ARN of its key as the label.
     const aliases = new Map(region.kms?.keys.map((key) => [key.arn, key.aliases[0]]))
-    const clusterIds = [...new Set(hsms.map(({ state }) => state.identity?.clusterId ?? ''))].sort()
-    const entries = clusterIds
-      .filter((clusterId) => selected === undefined || clusterId === selected)
-      .flatMap((clusterId) => {
-        const members = hsms.filter(({ state }) => (state.identity?.clusterId ?? '') === clusterId)
-        return [...keysOn(members)].map(([handle, { record, hsmIds }]): Entry => {
-          const birth = created.get(handle)
-          const names = record === undefined ? (birth ?? UNKNOWN) : named(record)
+    const clusters = Map.groupBy(hsms, ({ state }) => state.identity?.clusterId ?? '')
+    const rows = [...clusters]
+      .filter(([clusterId]) => selected === undefined || clusterId === selected)
+      .sort(([a], [b]) => a.localeCompare(b))
+      .flatMap(([clusterId, members]) =>
+        [...keysOn(members)].map(([handle, { record, hsmIds }]): KeyRow => {
+          const { description: last = UNKNOWN, createdMicros = 0 } = known.get(handle) ?? {}
+          const description = record === undefined ? last : descriptions.getOrInsertComputed(record, describeKey)
           return {
-            id: clusterIds.length > 1 ? `${clusterId}/${handleText(handle)}` : handleText(handle),
+            ...description,
+            id: clusters.size > 1 ? `${clusterId}/${handleText(handle)}` : handleText(handle),
             clusterId,
-            alias: aliases.get(names.label),
+            alias: aliases.get(description.label),
             handle,
-            named: names,
+            names: namesOf(handle),
             hsmIds,
-            madeMicros: birth?.atMicros ?? 0,
+            createdMicros,
             isDeleted: record === undefined,
             isPartly: hsmIds.length > 0 && hsmIds.length < members.length,
           }
-        })
-      })
-    return entries.sort((a, b) => b.madeMicros - a.madeMicros || (b.handle % LANE_SIZE) - (a.handle % LANE_SIZE))
+        }),
+      )
+    return rows.sort(newestKeyFirst)
   }
 
   return {
     see: (fact) => {
-      for (const record of recordsIn(fact)) {
-        const before = created.get(record.handle)
-        if (before === undefined || fact.at < before.atMicros)
-          created.set(record.handle, { atMicros: fact.at, ...nameKey(record) })
-      }
+      for (const record of recordsIn(fact)) note(record.handle, describeKey(record), namesOfRecord(record), fact.at)
     },
-    labelOf: (handle) => created.get(handle)?.label ?? '',
+    complete: ({ handle, label, owner, type, class: kind, names }) => {
+      note(handle, { label, owner, type, class: kind }, names, known.get(handle)?.lastMicros ?? 0)
+      kept = undefined
+    },
+    labelOf: (handle) => known.get(handle)?.description.label ?? '',
+    namesOf,
     page: (moment, momentName, query) => {
       const name = `${momentName} ${query.clusterId}`
-      if (kept?.name !== name) kept = { name, entries: entriesOf(moment, query.clusterId) }
-      return pageOf(kept.entries, query)
+      if (kept?.name !== name) kept = { name, rows: rowsOf(moment, query.clusterId) }
+      return pageOf(kept.rows, query)
     },
   }
 }

@@ -1,14 +1,24 @@
-import type { AllActions, KeyHistory, KeyStep, LineEvent, TimeMove } from '@hsmlab/audit/replay'
+import type { ActionPage, KeyHistory, KeyPage, KeyStep, LineEvent, TimeMove } from '@hsmlab/audit/replay'
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { AsyncResult, HistoryMethods, ParamsOf } from '@hsmlab/operator-api'
+import type { AsyncResult, HistoryMethods, ListQuery, ParamsOf, ResultOf } from '@hsmlab/operator-api'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { EncryptedResource } from './encrypted.ts'
 import type { HistoryView } from './history-view.ts'
-import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { Marks } from './marks.ts'
 
 /** A time in microseconds of Unix time. The default is now. */
 type At = Readonly<{ atMicros?: number }>
+
+/** The results of the instance's methods that read the history, with the types of their documents. */
+export type InstanceAnswers = Readonly<{
+  keyStory: Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
+  actions: Readonly<{ page: ActionPage }>
+  keys: Readonly<{ page: KeyPage }>
+}>
+
+export type InstanceQuestion = {
+  [Method in keyof InstanceAnswers]: Readonly<{ method: Method; params: ParamsOf<HistoryMethods[Method]> }>
+}[keyof InstanceAnswers]
 
 /** A request from the page to the history worker. */
 export type Question =
@@ -16,13 +26,13 @@ export type Question =
   | Readonly<{ kind: 'update' }>
   /** Clusters, HSMs and users at a moment. */
   | (Readonly<{ kind: 'history' }> & At)
-  | (Readonly<{ kind: 'keys' }> & At & KeyQuery)
+  | (Readonly<{ kind: 'keys' }> & At & ListQuery)
   | Readonly<{ kind: 'keyLife'; handle: number }>
-  /** The history of a key, from the HSM logs alone. */
-  | (Readonly<{ kind: 'keyStory' }> & ParamsOf<HistoryMethods['keyStory']>)
-  /** All actions, from the HSM logs alone. */
-  | (Readonly<{ kind: 'allActions' }> & ParamsOf<HistoryMethods['actions']>)
-  /** The labels that these keys were created with. */
+  /** A question for the instance, to be answered from the HSM logs alone. */
+  | (Readonly<{ kind: 'withoutServer' }> & InstanceQuestion)
+  /** The aliases that each KMS key has or had. */
+  | Readonly<{ kind: 'aliases' }>
+  /** The last labels of these keys. */
   | Readonly<{ kind: 'labels'; handles: ReadonlyArray<number> }>
   /** Read the new audit records, and older records if the last page needed them. */
   | Readonly<{ kind: 'readAudit' }>
@@ -61,13 +71,14 @@ export type Answers = Readonly<{
   /** `undefined` if the records of that time are not loaded yet. */
   keys: KeyPage | undefined
   keyLife: ReadonlyArray<KeyStep>
-  keyStory: Awaited<AsyncResult<KeyHistory>>
+  withoutServer: Awaited<AsyncResult<InstanceAnswers[keyof InstanceAnswers]>>
+  /** By key ARN. Current aliases come first. */
+  aliases: ReadonlyArray<readonly [arn: string, aliases: ReadonlyArray<string>]>
   /** Keys without a label are omitted. */
   labels: ReadonlyArray<readonly [handle: number, label: string]>
   readAudit: AuditReading
   /** `undefined` until records have been read. */
   audit: AuditPage | undefined
-  allActions: AllActions
   encrypted: ReadonlyMap<string, ReadonlyArray<EncryptedResource>>
   marks: Marks
   events: ReadonlyArray<LineEvent>

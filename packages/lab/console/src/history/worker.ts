@@ -2,7 +2,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { actionReader, responsibilities } from '@hsmlab/learn'
-import { eventsUpTo, keptHistory, type LineEvent, type Logs, replayedHsm, timeMovesIn } from '@hsmlab/audit/replay'
+import {
+  aliasesEver,
+  eventsUpTo,
+  keptHistory,
+  type KeyPage,
+  kmsKeysIn,
+  type LineEvent,
+  type Logs,
+  replayedHsm,
+  timeMovesIn,
+} from '@hsmlab/audit/replay'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { type Call, httpCalls } from '../operator/http-calls.ts'
 import { portCalls } from '../playground/port-calls.ts'
@@ -14,7 +24,7 @@ import { keyList } from './key-list.ts'
 import { marksBetween } from './marks.ts'
 import type { Answers, WorkerRequest, Begin, Question } from './questions.ts'
 import { historyViewOf, withServingHsms } from './history-view.ts'
-import { allActionsOf, keyHistoryOf } from './without-server.ts'
+import { answerWithoutServer } from './without-server.ts'
 
 /** This worker caches and replays the logs, so that the page stays responsive. */
 
@@ -22,7 +32,9 @@ type QuestionOf<Kind extends Question['kind']> = Extract<Question, { kind: Kind 
 type Answerer = (question: Question) => Promise<unknown>
 
 /** These requests do not need the cached logs. */
-const INDEPENDENT: ReadonlySet<Question['kind']> = new Set(['update', 'readAudit', 'audit', 'keyStory', 'allActions'])
+const INDEPENDENT: ReadonlySet<Question['kind']> = new Set(['update', 'readAudit', 'audit', 'withoutServer'])
+
+const RETRY_MILLIS = 10_000
 
 const clusterOfEvent = ({ what, logs: [log = ''] }: LineEvent, clusterOfHsm: ReadonlyMap<string, string>) =>
   'clusterId' in what ? what.clusterId : clusterOfHsm.get('hsmId' in what ? what.hsmId : log)
@@ -47,8 +59,10 @@ const hasLog = ({ sources }: Logs, name: string): boolean => sources.some(({ log
 
 const answererFor = (call: Call): Answerer => {
   const keys = keyList()
+  /** The HSMs whose keys are known, from their logs or from the instance. */
+  const named = new Set<string>()
   let clusterOfHsm: ReadonlyMap<string, string> = new Map()
-  const audit = auditLog(call, keys.labelOf, (hsmId) => clusterOfHsm.get(hsmId))
+  const audit = auditLog(call, keys, (hsmId) => clusterOfHsm.get(hsmId))
   let isAuditRead = false
   /** The cache retries failed calls silently, so their cause is recorded here. */
   let failure: string | undefined
@@ -66,6 +80,7 @@ const answererFor = (call: Call): Answerer => {
     call: watchedCall,
     see: (log, fact) => {
       keys.see(fact)
+      named.add(log)
       actions.see(log, fact)
     },
   })
@@ -82,6 +97,21 @@ const answererFor = (call: Call): Answerer => {
     isReading = true
     while (await kept.readPast()) hasRead = true
     isReading = false
+  }
+
+  /** The page does not load the logs of HSMs that have left, so only the instance knows the keys that they alone held. */
+  const completeNames = async (): Promise<void> => {
+    const missing = [...clusterOfHsm.keys()].filter((hsmId) => !named.has(hsmId))
+    if (missing.length === 0) return
+    for (const hsmId of missing) named.add(hsmId)
+    for (let [from, total] = [0, 1]; from < total;) {
+      const answer = await call('keys', { from })
+      if (E.isLeft(answer)) return void setTimeout(() => missing.forEach((hsmId) => named.delete(hsmId)), RETRY_MILLIS)
+      const page = answer.right.page as KeyPage
+      page.rows.forEach(keys.complete)
+      ;[from, total] = [from + page.rows.length, page.total]
+    }
+    hasRead = true
   }
 
   const isKmsAway = async (): Promise<boolean> => {
@@ -128,6 +158,7 @@ const answererFor = (call: Call): Answerer => {
 
   return async (question) => {
     if (!INDEPENDENT.has(question.kind)) await firstRead
+    if (question.kind === 'keys' || question.kind === 'audit') void firstRead.then(completeNames)
     switch (question.kind) {
       case 'update':
         return update()
@@ -139,10 +170,10 @@ const answererFor = (call: Call): Answerer => {
         )
       case 'keyLife':
         return kept.keyLife(question.handle as KeyHandle)
-      case 'keyStory':
-        return keyHistoryOf(call, question.name, question)
-      case 'allActions':
-        return allActionsOf(call, question)
+      case 'withoutServer':
+        return answerWithoutServer(call, question)
+      case 'aliases':
+        return (await kmsKeysIn(kept.regionLogs())).keys.map((each) => [each.key.arn, aliasesEver(each)])
       case 'labels':
         return question.handles
           .map((handle) => [handle, keys.labelOf(handle)] as const)
@@ -153,7 +184,7 @@ const answererFor = (call: Call): Answerer => {
         return result
       }
       case 'audit': {
-        const page = audit.page(question)
+        const page = audit.page(question, version)
         return isAuditRead || page.counts.all > 0 ? page : undefined
       }
       case 'marks':

@@ -25,9 +25,9 @@ import { ClusterCell, clusterHeads, NarrowCluster } from '../components/cluster-
 import { hasSeveralClusters, keyNameIn } from '../selected-cluster.ts'
 import { loadable } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
-import { PageList } from './page-list.tsx'
+import { moment } from '../time.ts'
+import { PageList, usePages } from './page-list.tsx'
 
-const page = signal<AuditPage | undefined>(undefined)
 /** The number of older records not yet read. `undefined` before the first read. */
 const unread = signal<number | undefined>(undefined)
 const readProblem = signal<string | undefined>(undefined)
@@ -132,7 +132,7 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
   )
 }
 
-const Completeness = (): JSX.Element => (
+const Completeness = ({ page }: Readonly<{ page: AuditPage | undefined }>): JSX.Element => (
   <section class="card pane">
     <h2>Are these records complete?</h2>
     <p class="f">
@@ -140,7 +140,7 @@ const Completeness = (): JSX.Element => (
       has read.
     </p>
     <ul class="entries">
-      {page.value?.verdicts.map(({ hsmId, records, signedUpTo, defects }) => (
+      {page?.verdicts.map(({ hsmId, records, signedUpTo, defects }) => (
         <li key={hsmId} class="row wraps">
           <span class="m">{hsmId}</span>
           <span class={`dot ${defects === 0 ? '' : 'bad'}`}>
@@ -157,7 +157,7 @@ const Completeness = (): JSX.Element => (
 
 const ResetNotice = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { answer } = useAnswer('resets', () => call('resetRecord', {}))
-  return <Losses broken={[]} gaps={[]} {...resetsOf({ resetRecord: answer?.record }, timeMoves.value)} />
+  return <Losses {...resetsOf({ resetRecord: answer?.record }, timeMoves.value)} />
 }
 
 /** The audit log: operations on users and keys, refusals, and whether the log is complete. */
@@ -167,6 +167,10 @@ export const AuditRecords = ({
   choice,
 }: Readonly<{ call: Call; ask: Ask; choice: JSX.Element }>): JSX.Element => {
   useEffect(() => watchAudit(ask), [ask])
+  const pages = usePages({
+    version: [news.value, moment.value, unread.value].join(),
+    ask: async (query) => E.right(await ask({ kind: 'audit', ...query, atMicros: moment.peek() ?? Infinity })),
+  })
   return (
     <>
       <Head title="Audit" command={SHOW_AUDIT}>
@@ -179,10 +183,9 @@ export const AuditRecords = ({
       <Evidence call={call} />
       <ResetNotice call={call} />
       <PageList
-        state={loadable(page.value, workerProblem.value ?? readProblem.value)}
+        state={loadable(pages.answer, workerProblem.value ?? readProblem.value)}
         name="the audit records"
-        ask={(query) => ask({ kind: 'audit', ...query })}
-        page={page}
+        pages={pages}
         isReading={unread.value !== 0}
         heads={heads()}
         hint="Operation, user, key or response"
@@ -192,7 +195,7 @@ export const AuditRecords = ({
         pane={(row) => (
           <>
             <RecordPane row={row} call={call} />
-            <Completeness />
+            <Completeness page={pages.answer} />
           </>
         )}
       />

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { Choice } from '../components/choice.tsx'
 import type { Ask } from '../history/ask.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { subject } from '../route.ts'
+import { hrefOf, subject } from '../route.ts'
 import { AuditActions } from './audit-actions.tsx'
 import { AuditRecords } from './audit-records.tsx'
 
@@ -16,6 +16,8 @@ const LISTS = [
 export const Audit = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => {
   const chosen = subject.value === RECORDS ? RECORDS : ''
   const List = chosen === RECORDS ? AuditRecords : AuditActions
-  const choice = <Choice options={LISTS} chosen={chosen} choose={(to) => (subject.value = to)} label="Which list" />
+  const choice = (
+    <Choice options={LISTS} chosen={chosen} choose={(to) => (location.hash = hrefOf('audit', to))} label="Which list" />
+  )
   return <List call={call} ask={ask} choice={choice} />
 }

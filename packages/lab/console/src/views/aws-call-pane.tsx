@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
-import { operationLoggedAs, type TrailRecord } from '@hsmlab/aws-cloudtrail'
-import type { AwsCall } from '../aws-call.ts'
+import { type AwsCall, operationLoggedAs, type TrailRecord } from '@hsmlab/aws-cloudtrail'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { Loaded } from '../components/loaded.tsx'
 import type { Call } from '../operator/http-calls.ts'

@@ -1,43 +1,64 @@
-import { computed, signal } from '@preact/signals'
+import * as E from 'fp-ts/lib/Either.js'
+import { computed, signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import { shortNameOf } from '@hsmlab/aws-cloudtrail'
+import { type AwsCall, shortNameOf } from '@hsmlab/aws-cloudtrail'
 import { groupedCountText } from '@hsmlab/base'
-import { aliasesOfKeys, type AwsCall } from '../aws-call.ts'
-import { type AwsCalls, awsCalls, CALLS_MAX, watchAwsCalls } from '../aws-calls.ts'
+import { type AwsCallFilter, hasWords, searchWords } from '@hsmlab/operator-api'
+import { type AwsCalls, CALLS_MAX, withNewer, withOlder } from '../aws-calls.ts'
 import { lookupEvents } from '../commands.ts'
-import { historyView } from '../history/past.ts'
+import type { Ask } from '../history/ask.ts'
+import { news } from '../history/past.ts'
+import type { Answers } from '../history/questions.ts'
+import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Head } from '../components/head.tsx'
 import { KeyLink } from '../components/key-link.tsx'
-import { viewedRegionMicros } from '../region-time.ts'
+import { pastRegionMicros } from '../region-time.ts'
+import { filter, setFilter } from '../route.ts'
 import { clock, date } from '../time-text.ts'
-import { isLive } from '../time.ts'
-import { valueOf } from '../loadable.ts'
+import { afterFailure, type Loadable, loadable, LOADING, valueOf } from '../loadable.ts'
 import { AwsCallPane } from './aws-call-pane.tsx'
-import { SearchList } from './search-list.tsx'
+import { ListFrame } from './list-frame.tsx'
 
-const showsOwn = signal(false)
+const POLL_MILLIS = 1000
+const BETWEEN_PAGES_MILLIS = 20
 
-const calls = computed(() => {
-  const all = valueOf(awsCalls.value)?.calls ?? []
-  if (isLive.value) return all
-  const until = viewedRegionMicros.value
-  return all.filter(({ regionMicros }) => regionMicros <= until)
-})
-const own = computed(() => calls.value.filter(({ isOwn }) => isOwn).length)
-const aliases = computed(() => aliasesOfKeys(historyView.value?.kms?.keys ?? [], calls.value))
+const aliases = signal<Answers['aliases']>([])
+/** By key ARN and key id. */
+const firstAliases = computed(
+  () => new Map(aliases.value.flatMap(([arn, [alias]]) => [arn, shortNameOf(arn)].map((name) => [name, alias]))),
+)
 
-/** Adds the key's aliases to the searchable text, so that an alias finds calls that use the key's id or ARN. */
-const withAliases = (call: AwsCall): AwsCall => {
-  const names = call.keys.flatMap((key) => aliases.value.get(key) ?? [])
-  return names.length === 0 ? call : { ...call, text: `${call.text} ${names.join(' ').toLowerCase()}` }
+/** An alias also finds the calls that use its key's id or ARN. */
+const callFilter = computed<AwsCallFilter>(() => ({
+  words: searchWords(filter('search')).map((word) => ({
+    word,
+    keyArns: aliases.value.flatMap(([arn, names]) => (hasWords(names.join(' '), [word]) ? arn : [])),
+  })),
+  withOwn: filter('show') === 'own',
+  isRefused: filter('kind') === 'refused',
+  ...(pastRegionMicros.value !== undefined && { toMicros: pastRegionMicros.value }),
+}))
+
+/** Polls for new matches, and for older ones while the end of the list is visible. */
+const useCalls = (call: Call, wanted: AwsCallFilter, isAtEnd: () => boolean): Loadable<AwsCalls> => {
+  const question = JSON.stringify(wanted)
+  const last = useSignal<Readonly<{ question: string; state: Loadable<AwsCalls> }> | undefined>(undefined)
+  useEffect(() => {
+    let state: Loadable<AwsCalls> = LOADING
+    return keepPolling(async (isWatched) => {
+      const known = valueOf(state)
+      const newer = await withNewer(call, wanted, known)
+      const read = E.isRight(newer) && known && isAtEnd() ? await withOlder(call, wanted, newer.right) : newer
+      if (!isWatched()) return 0
+      state = E.isRight(read) ? loadable(read.right) : afterFailure(state, read.left.message)
+      last.value = { question, state }
+      return E.isRight(read) && read.right.before !== known?.before ? BETWEEN_PAGES_MILLIS : POLL_MILLIS
+    })
+  }, [question])
+  return last.value?.question === question ? last.value.state : LOADING
 }
-
-const rows = computed(() => calls.value.filter(({ isOwn }) => showsOwn.value || !isOwn).map(withAliases))
-
-const isRefused = ({ errorCode }: AwsCall): boolean => errorCode !== undefined
-const refused = computed(() => rows.value.filter(isRefused).length)
 
 const HEADS = [
   { text: 'Time' },
@@ -48,10 +69,10 @@ const HEADS = [
   { text: 'Answer' },
 ]
 
-const summary = ({ calls: read, before }: AwsCalls): string => {
-  const summaryText = `${groupedCountText(rows.value.length, 'call')} of CloudHSM, KMS, S3 and other services, ${refused.value.toLocaleString('en')} refused.`
-  if (before === undefined) return summaryText
-  return `${summaryText} ${read.length < CALLS_MAX ? 'Older ones come when you scroll to them or search.' : 'The command finds older ones.'}`
+const summary = ({ calls, before }: AwsCalls): string => {
+  const count = `${groupedCountText(calls.length, 'call')} of CloudHSM, KMS, S3 and other services`
+  if (before === undefined) return `${count}.`
+  return `The newest ${count}. ${calls.length < CALLS_MAX ? 'Older ones come when you scroll to them.' : 'For older ones, search or go back with the time bar.'}`
 }
 
 const Keys = ({ keys }: Pick<AwsCall, 'keys'>): JSX.Element => (
@@ -59,7 +80,7 @@ const Keys = ({ keys }: Pick<AwsCall, 'keys'>): JSX.Element => (
     {keys.map((key, i) => (
       <span key={key}>
         {i > 0 && ', '}
-        <KeyLink name={key}>{aliases.value.get(key)?.[0] ?? shortNameOf(key)}</KeyLink>
+        <KeyLink name={key}>{firstAliases.value.get(key) ?? shortNameOf(key)}</KeyLink>
       </span>
     ))}
   </>
@@ -93,33 +114,39 @@ const Cells = ({ row, choose }: Readonly<{ row: AwsCall; choose: () => void }>):
 }
 
 /** The calls of the AWS endpoint, as CloudTrail records them. */
-export const Aws = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
+export const Aws = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => {
+  useEffect(() => void ask({ kind: 'aliases' }).then((all) => (aliases.value = all)), [news.value])
   const isAtEnd = useRef(false)
-  const read = valueOf(awsCalls.value)
-  useEffect(() => watchAwsCalls(call, () => isAtEnd.current), [call])
+  const chosenId = useSignal('')
+  const { withOwn = false } = callFilter.value
+  const state = useCalls(call, callFilter.value, () => isAtEnd.current)
+  const read = valueOf(state)
+  const { calls = [] } = read ?? {}
   return (
     <>
       <Head title="AWS calls" command={lookupEvents()}>
         {read && summary(read)}
       </Head>
-      <SearchList
-        items={rows.value}
-        state={awsCalls.value}
+      <ListFrame
+        slice={{ items: calls, from: 0, total: calls.length }}
+        chosen={calls.find(({ id }) => id === chosenId.value) ?? calls[0]}
+        choose={(id) => (chosenId.value = id)}
+        see={(first, count) => (isAtEnd.current = first + count >= calls.length)}
+        state={state}
+        isReading={read?.before !== undefined}
         name="the calls"
         heads={HEADS}
         hint="Operation, service, caller, key, alias or error"
         label="AWS calls"
         kinds={[
-          { value: 'all', text: 'All', count: rows.value.length },
-          { value: 'refused', text: 'Refused', count: refused.value },
+          { value: 'all', text: 'All' },
+          { value: 'refused', text: 'Refused' },
         ]}
-        isOf={isRefused}
         besideSearch={
-          <button type="button" aria-pressed={showsOwn.value} onClick={() => (showsOwn.value = !showsOwn.value)}>
-            Show hsmlab's own {read && <span class="f">{own.value.toLocaleString('en')}</span>}
+          <button type="button" aria-pressed={withOwn} onClick={() => setFilter('show', withOwn ? '' : 'own')}>
+            Show hsmlab's own
           </button>
         }
-        seeEnd={(isSeen) => (isAtEnd.current = isSeen)}
         cells={(row, choose) => <Cells row={row} choose={choose} />}
         pane={(row) => <AwsCallPane row={row} keys={<Keys keys={row.keys} />} call={call} />}
       />

@@ -8,6 +8,7 @@ import {
   type Remediation,
 } from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/base'
+import { hasWords, searchWords } from '@hsmlab/operator-api'
 import { listFindings, fixCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Command } from '../components/command.tsx'
@@ -16,6 +17,7 @@ import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import { pastRegionMicros } from '../region-time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
+import { filter } from '../route.ts'
 import { isInSelectedCluster } from '../selected-cluster.ts'
 import { dateAndClock } from '../time-text.ts'
 import { ListFrame } from './list-frame.tsx'
@@ -134,11 +136,9 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   )
   const report = answer?.report as FindingsReport | undefined
   const rows = report?.findings.filter(({ subject }) => isInSelectedCluster(subject)) ?? []
-  const [search, kind, chosenId] = [useSignal(''), useSignal('all'), useSignal('')]
-  const words = search.value.toLowerCase().split(/\s+/)
-  const found = rows.filter(
-    (each) => ['all', each.severity].includes(kind.value) && words.every((word) => textOf(each).includes(word)),
-  )
+  const chosenId = useSignal('')
+  const [words, severity] = [searchWords(filter('search')), SEVERITIES.find((each) => each === filter('kind'))]
+  const found = rows.filter((each) => (severity ?? each.severity) === each.severity && hasWords(textOf(each), words))
   const items = rowsOf(found)
   return (
     <>
@@ -152,8 +152,6 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         slice={{ items, from: 0, total: items.length }}
         chosen={items.find(({ id }) => id === chosenId.value) ?? items[0]}
         choose={(id) => (chosenId.value = id)}
-        search={search}
-        kind={kind}
         state={state}
         name="the findings"
         heads={[...HEADS, ...clusterHeads()]}
@@ -164,7 +162,7 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           ...SEVERITIES.map((value) => ({
             value,
             text: value,
-            count: rows.filter(({ severity }) => severity === value).length,
+            count: rows.filter((each) => each.severity === value).length,
           })),
         ]}
         besideSearch={

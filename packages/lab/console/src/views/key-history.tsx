@@ -15,7 +15,9 @@ import { groupedCountText } from '@hsmlab/base'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { ACTION_KINDS, countedText, durationText, Proofs, whatText } from '../components/action-parts.tsx'
+import { setFilter } from '../route.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'
+import { kindAmong } from './list-frame.tsx'
 
 const Table = ({
   label,
@@ -150,10 +152,10 @@ export const Uses = ({
 )
 
 /** Every action on a key, the oldest first. A click on a reference shows the commands that prove it. */
-export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element => {
-  const kind = useSignal<(typeof ACTION_KINDS)[number]['value']>('all')
+export const Lines = ({ history: { lines, keys } }: Pick<Props, 'history'>): JSX.Element => {
+  const kind = kindAmong(ACTION_KINDS)
   const chosen = useSignal(-1)
-  const visible = lines.filter((line) => isOfKind(line, kind.value))
+  const visible = lines.filter((line) => isOfKind(line, kind))
   const hasHalves = new Set(keys.flatMap((key) => (key.kind === 'hsm' ? key.name : []))).size > 1
   const heads = ['Time', 'Who', 'What', 'Proof']
   const placeOf = ({ key, clusterId = '' }: Action): string =>
@@ -164,17 +166,14 @@ export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element
         <h2>History</h2>
         <Choice
           options={ACTION_KINDS.map((option) => ({ ...option, count: countOf(lines, option.value) }))}
-          chosen={kind.value}
+          chosen={kind}
           choose={(to) => {
-            kind.value = to
+            setFilter('kind', to === 'all' ? '' : to)
             chosen.value = -1
           }}
           label="Which lines"
         />
       </div>
-      {omitted > 0 && (
-        <p class="f">{`${groupedCountText(omitted, 'older line')} did not fit. Choose a period, or run the command.`}</p>
-      )}
       {visible.length === 0 ? (
         <p class="f">Nothing in this period.</p>
       ) : (

@@ -1,9 +1,9 @@
-import type { Signal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { Choice, type Option } from '../components/choice.tsx'
 import { LongList, type Slice } from '../components/long-list.tsx'
 import { Loaded } from '../components/loaded.tsx'
 import type { Loadable } from '../loadable.ts'
+import { filter, setFilter } from '../route.ts'
 
 export type ListItem = Readonly<{ id: string }>
 
@@ -15,6 +15,8 @@ export type ListTexts<Item, Kind> = Readonly<{
   hint: string
   label: string
   besideSearch?: ComponentChildren
+  /** Notices between the search field and the list. */
+  notes?: ComponentChildren
   /** The list and its counts appear only when this is loaded. */
   state: Loadable<unknown>
   /** The items in a sentence, such as `the alarms`. */
@@ -25,9 +27,13 @@ export type ListTexts<Item, Kind> = Readonly<{
   kinds: ReadonlyArray<Option<Kind>>
 }>
 
-const emptyText = (state: Loadable<unknown>, count: number): string => {
-  if (count > 0) return 'Nothing matches.'
-  return state._tag === 'loaded' && state.problem !== undefined ? 'Unknown.' : 'None.'
+/** The kind in the URL, or else the first. */
+export const kindAmong = <Kind extends string>(kinds: ReadonlyArray<Option<Kind>>): Kind =>
+  (kinds.find(({ value }) => value === filter('kind')) ?? kinds[0])?.value ?? ('' as Kind)
+
+const emptyText = (state: Loadable<unknown>): string => {
+  if (state._tag === 'loaded' && state.problem !== undefined) return 'Unknown.'
+  return (['search', 'kind', 'user', 'key', 'from', 'to'] as const).some(filter) ? 'Nothing matches.' : 'None.'
 }
 
 /** A search field above a long list, next to a pane for the selected item. */
@@ -35,8 +41,6 @@ export const ListFrame = <Item extends ListItem, Kind extends string>({
   slice,
   chosen,
   choose,
-  search,
-  kind,
   see,
   heads,
   cells,
@@ -45,6 +49,7 @@ export const ListFrame = <Item extends ListItem, Kind extends string>({
   label,
   kinds,
   besideSearch,
+  notes,
   state,
   name,
   isReading = false,
@@ -53,8 +58,6 @@ export const ListFrame = <Item extends ListItem, Kind extends string>({
     slice: Slice<Item>
     chosen: Item | undefined
     choose: (id: string) => void
-    search: Signal<string>
-    kind: Signal<Kind>
     see?: (first: number, count: number) => void
   }>): JSX.Element => (
   <div class="split">
@@ -64,19 +67,20 @@ export const ListFrame = <Item extends ListItem, Kind extends string>({
           type="search"
           placeholder={hint}
           aria-label={`Search: ${label}`}
-          value={search.value}
-          onInput={({ currentTarget }) => (search.value = currentTarget.value)}
+          value={filter('search')}
+          onInput={({ currentTarget }) => setFilter('search', currentTarget.value)}
         />
         {kinds.length > 1 && (
           <Choice
             options={state._tag === 'loaded' ? kinds : kinds.map(({ value, text }) => ({ value, text }))}
-            chosen={kind.value}
-            choose={(to) => (kind.value = to)}
+            chosen={kindAmong(kinds)}
+            choose={(to) => setFilter('kind', to === kinds[0]?.value ? '' : to)}
             label="Which"
           />
         )}
         {besideSearch}
       </div>
+      {notes}
       <Loaded state={state} name={name}>
         {() => (
           <LongList
@@ -87,7 +91,7 @@ export const ListFrame = <Item extends ListItem, Kind extends string>({
                 {cells(item, () => choose(item.id))}
               </tr>
             )}
-            empty={isReading ? 'Reading …' : emptyText(state, kinds[0]?.count ?? 0)}
+            empty={isReading ? 'Reading …' : emptyText(state)}
             label={label}
             {...(see && { see })}
           />

@@ -1,77 +1,71 @@
-import { type Signal, useSignal, useSignalEffect } from '@preact/signals'
-import { useEffect, useMemo } from 'preact/hooks'
+import { type Signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { news, reading } from '../history/past.ts'
-import type { ListQuery, Page } from '../history/page.ts'
-import { inTurns } from '../in-turns.ts'
+import type { ListPage } from '@hsmlab/audit/replay'
+import type { AsyncResult, ListQuery } from '@hsmlab/operator-api'
 import type { Option } from '../components/choice.tsx'
-import { moment } from '../time.ts'
+import { filter } from '../route.ts'
 import { selectedCluster } from '../selected-cluster.ts'
+import { type AnswerState, useAnswer } from '../use-answer.ts'
 import { type ListItem, ListFrame, type ListTexts } from './list-frame.tsx'
 
-/** The number of rows per page. It includes rows outside the visible area, so that scrolling needs no wait. */
-const ROWS = 200
+/** The number of rows per page. It includes rows outside the visible area, so that scrolling seldom waits. */
+const ROWS = 400
+const ROWS_ABOVE = 100
 
-/** A list of any length whose items stay in a worker. The page holds only the visible rows and their neighbours. */
-export const PageList = <Row extends ListItem, Kind extends string, More>({
-  ask,
-  page,
-  chosen: given,
-  kinds,
-  ...words
-}: Omit<ListTexts<Row, Kind>, 'kinds'> &
-  Readonly<{
-    ask: (query: ListQuery<Kind> & Readonly<{ atMicros?: number }>) => Promise<(Page<Row, Kind> & More) | undefined>
-    /** Holds the last response, so that the rest of the view can use it too. */
-    page: Signal<(Page<Row, Kind> & More) | undefined>
-    /** The first option must show all items. */
-    kinds: ReadonlyArray<Omit<Option<Kind>, 'count'>>
-    /** Holds the id of the selected item, for lists whose items can be opened by URL. */
-    chosen?: Signal<string>
-  }>): JSX.Element => {
-  const search = useSignal('')
-  const kind = useSignal(kinds[0]?.value ?? ('' as Kind))
+type Pages<Page> = AnswerState<Page | undefined> &
+  Readonly<{ chosenId: Signal<string>; see: (first: number, count: number) => void }>
+
+type PageSource<Page> = Readonly<{
+  /** Identifies the list, apart from the search, the kind and the cluster. */
+  question?: unknown
+  /** The page is fetched again when this changes. */
+  version?: string
+  /** Holds the id of the selected item, for lists whose items can be opened by URL. */
+  chosen?: Signal<string>
+  /** Gives `undefined` if the records are not loaded yet. */
+  ask: (query: ListQuery, until: AbortSignal) => AsyncResult<Page | undefined>
+}>
+
+/** Fetches the visible part of a list of any length, with the search and the kind of the URL. */
+export const usePages = <Page extends ListPage<ListItem>>(source: PageSource<Page>): Pages<Page> => {
   const own = useSignal('')
-  const chosenId = given ?? own
-  const from = useSignal(0)
-  const refresh = useMemo(
-    () =>
-      inTurns(async () => {
-        const atMicros = moment.peek()
-        page.value = await ask({
-          search: search.peek(),
-          which: kind.peek(),
-          from: from.peek(),
-          count: ROWS,
-          chosen: chosenId.peek(),
-          clusterId: selectedCluster.peek(),
-          ...(atMicros !== undefined && { atMicros }),
-        })
-      }),
-    [],
+  const chosenId = source.chosen ?? own
+  const clusterId = selectedCluster.value
+  const query = { search: filter('search'), which: filter('kind'), ...(clusterId !== undefined && { clusterId }) }
+  const question = JSON.stringify([query, source.question])
+  const start = useSignal({ question, from: 0 })
+  const from = start.value.question === question ? start.value.from : 0
+  const pages = useAnswer(
+    question,
+    (until) => source.ask({ ...query, from, count: ROWS, chosen: chosenId.peek() }, until),
+    `${from} ${source.version}`,
   )
-  useSignalEffect(() => {
-    void [search.value, kind.value, from.value, chosenId.value, moment.value, selectedCluster.value, news.value]
-    // An empty response means that this time is not loaded yet, so retry when more records are read.
-    if (page.value === undefined) void reading.value.read
-    refresh()
-  })
-  // The next visit must not start with the rows of another cluster or time.
-  useEffect(() => () => void (page.value = undefined), [])
   const see = (first: number, count: number): void => {
-    const isThere = first >= from.peek() && first + count <= from.peek() + ROWS
-    if (!isThere) from.value = Math.max(0, Math.round(first + count / 2 - ROWS / 2))
+    const { rows = [], total = 0 } = pages.answer ?? {}
+    const end = from + (pages.answer?.from === from ? rows.length : ROWS)
+    if (first < from || Math.min(first + count, total) > end)
+      start.value = { question, from: Math.max(0, first - ROWS_ABOVE) }
   }
-  const { rows = [], total = 0, counts, chosen, from: begin = 0 } = page.value ?? {}
+  return { ...pages, chosenId, see }
+}
+
+/** A list whose items stay in the instance or the worker. The first of the `kinds` must show all items. */
+export const PageList = <Row extends ListItem, Kind extends string>({
+  pages: { answer, state, chosenId, see },
+  kinds,
+  ...texts
+}: Omit<ListTexts<Row, Kind>, 'kinds' | 'state'> &
+  Partial<Pick<ListTexts<Row, Kind>, 'state'>> &
+  Readonly<{ pages: Pages<ListPage<Row, Kind>>; kinds: ReadonlyArray<Omit<Option<Kind>, 'count'>> }>): JSX.Element => {
+  const { rows = [], total = 0, counts, chosen, from = 0 } = answer ?? {}
   return (
     <ListFrame
-      {...words}
+      state={state}
+      {...texts}
       kinds={kinds.map((option) => ({ ...option, count: counts?.[option.value] ?? 0 }))}
-      slice={{ items: rows, from: begin, total }}
-      chosen={chosen}
+      slice={{ items: rows, from, total }}
+      chosen={rows.find(({ id }) => id === chosenId.value) ?? chosen}
       choose={(id) => (chosenId.value = id)}
-      search={search}
-      kind={kind}
       see={see}
     />
   )

@@ -1,40 +1,32 @@
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { type ListItem, ListFrame, type ListTexts } from './list-frame.tsx'
+import { hasWords, searchWords } from '@hsmlab/operator-api'
+import { filter } from '../route.ts'
+import { kindAmong, type ListItem, ListFrame, type ListTexts } from './list-frame.tsx'
 
-/** `text` is the searchable text, in lower case. */
+/** `text` is the searchable text. */
 export type SearchableItem = ListItem & Readonly<{ text: string }>
 
 /** A long list of items held by the page, with a search field and a pane for the selected item. */
 export const SearchList = <Item extends SearchableItem, Kind extends string>({
   items,
   isOf,
-  seeEnd,
-  ...words
+  ...texts
 }: ListTexts<Item, Kind> &
-  Readonly<{
-    items: ReadonlyArray<Item>
-    isOf: (item: Item, kind: Kind) => boolean
-    /** Called with whether the end of the list is visible. */
-    seeEnd?: (isSeen: boolean) => void
-  }>): JSX.Element => {
-  const all = words.kinds[0]?.value
-  const search = useSignal('')
-  const kind = useSignal(all ?? ('' as Kind))
+  Readonly<{ items: ReadonlyArray<Item>; isOf: (item: Item, kind: Kind) => boolean }>): JSX.Element => {
+  const kind = kindAmong(texts.kinds)
   const chosenId = useSignal('')
-  const wanted = search.value.toLowerCase().split(/\s+/)
+  const words = searchWords(filter('search'))
   const found = items.filter(
-    (item) => (kind.value === all || isOf(item, kind.value)) && wanted.every((word) => item.text.includes(word)),
+    (item) =>
+      (kind === texts.kinds[0]?.value || isOf(item, kind)) && (words.length === 0 || hasWords(item.text, words)),
   )
   return (
     <ListFrame
-      {...words}
+      {...texts}
       slice={{ items: found, from: 0, total: found.length }}
-      chosen={items.find(({ id }) => id === chosenId.value) ?? found[0]}
+      chosen={found.find(({ id }) => id === chosenId.value) ?? found[0]}
       choose={(id) => (chosenId.value = id)}
-      search={search}
-      kind={kind}
-      see={(first, count) => seeEnd?.(first + count >= found.length)}
     />
   )
 }

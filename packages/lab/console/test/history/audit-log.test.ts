@@ -62,17 +62,13 @@ const serving = (logs: ReadonlyArray<ReturnType<typeof logOf>>): Call =>
     return E.right({})
   }) as unknown as Call
 
+const NO_KEYS = { labelOf: () => '', namesOf: () => [] }
 const query = { search: '', which: 'all', from: 0, count: 3, chosen: '' } as const
 const times = ({ rows }: Readonly<{ rows: ReadonlyArray<Readonly<{ atMicros: number }>> }>) =>
   rows.map(({ atMicros }) => atMicros)
 
 test('the newest records of a long log are loaded before the older records', async (t) => {
-  const log = auditLog(
-    serving([logOf(FIRST, 25, 10), logOf(SECOND, 10, 50)]),
-    () => '',
-    () => undefined,
-    20,
-  )
+  const log = auditLog(serving([logOf(FIRST, 25, 10), logOf(SECOND, 10, 50)]), NO_KEYS, () => undefined, 20)
   t.is((await log.readOn()).unread, 5)
   const first = log.page(query)
   t.deepEqual([first.total, first.counts.refused], [30, 3])
@@ -93,12 +89,7 @@ test('the newest records of a long log are loaded before the older records', asy
 })
 
 test('records are searched, counted and shown up to a moment', async (t) => {
-  const log = auditLog(
-    serving([logOf(FIRST, 20, 10)]),
-    () => '',
-    () => undefined,
-    20,
-  )
+  const log = auditLog(serving([logOf(FIRST, 20, 10)]), NO_KEYS, () => undefined, 20)
   await log.readOn()
   t.is(log.page({ ...query, search: 'user2 refused' }).total, 2)
   t.is(log.page({ ...query, which: 'refused', atMicros: 200 }).total, 2)
@@ -110,12 +101,7 @@ test('an altered record is reported as a defect in any batch', async (t) => {
   const forge = (at: number) =>
     records.map((chained, i) => (i === at ? { ...chained, record: { ...chained.record, userName: 'eve' } } : chained))
   for (const at of [0, 4, 5, 24]) {
-    const log = auditLog(
-      serving([{ records: forge(at), head }]),
-      () => '',
-      () => undefined,
-      20,
-    )
+    const log = auditLog(serving([{ records: forge(at), head }]), NO_KEYS, () => undefined, 20)
     await log.readOn()
     log.page({ ...query, search: 'user1' })
     await log.readOn()
@@ -128,11 +114,7 @@ test('a failed read is reported until a later read succeeds', async (t) => {
   let failing: string | undefined
   const call = (async (...args: Parameters<Call>) =>
     args[0] === failing ? E.left({ code: 'ServiceAway', message: 'The sink is down.' }) : working(...args)) as Call
-  const log = auditLog(
-    call,
-    () => '',
-    () => undefined,
-  )
+  const log = auditLog(call, NO_KEYS, () => undefined)
   for (const method of ['auditHeads', 'audit']) {
     failing = method
     t.is((await log.readOn()).problem, 'The sink is down.', method)

@@ -2,9 +2,9 @@ import test from 'ava'
 import type { KeptMoment } from '@hsmlab/audit/replay'
 import type { KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
-import { blankHsm } from '@hsmlab/domain/hsm'
+import { blankHsm, type HsmFact } from '@hsmlab/domain/hsm'
 import { historyViewOf } from '../../src/history/history-view.ts'
-import { keyList, type KeyQuery } from '../../src/history/key-list.ts'
+import { keyList } from '../../src/history/key-list.ts'
 
 /** The first two HSMs serve clients. */
 const momentOf = (...states: ReadonlyArray<object>): KeptMoment => {
@@ -33,10 +33,21 @@ test('a key has the label and the deletion that the first HSM has missed', (t) =
   const holding = (label: string, stamps = {}) => ({
     keys: new Map([[1, { ...plainRecord(1 as KeyHandle, label), stamps }]]),
   })
-  const query: KeyQuery = { search: '', which: 'all', from: 0, count: 9, chosen: '' }
-  const rowsWith = (state: object) => keyList().page(momentOf(holding('old'), state), '', query).rows
+  const rowsWith = (state: object) => keyList().page(momentOf(holding('old'), state), '', {}).rows
   t.like(rowsWith(holding('new', { CKA_LABEL: '1' })), [{ label: 'new', isDeleted: false }])
   t.like(rowsWith({ tombstones: new Map([[1, { handle: 1, generation: 1 }]]) }), [
     { isDeleted: true, hsmIds: ['hsm-0'] },
   ])
+})
+
+test('a deleted key has its last label and all former labels, in whichever order the records arrive', (t) => {
+  const facts = ['draft', 'invoices'].map(
+    (label, at) => ({ at, event: { type: 'KeyChanged', record: plainRecord(1 as KeyHandle, label) } }) as HsmFact,
+  )
+  for (const order of [facts, facts.toReversed()]) {
+    const keys = keyList()
+    for (const fact of order) keys.see(fact)
+    const [row] = keys.page(momentOf({ tombstones: new Map([[1, { handle: 1, generation: 1 }]]) }), '', {}).rows
+    t.deepEqual([row?.label, row?.names.toSorted()], ['invoices', ['draft', 'invoices']])
+  }
 })

@@ -2,6 +2,7 @@ import * as t from 'io-ts'
 import { struct } from '@hsmlab/base'
 import { numberParam, textParam } from '../faults/fault-params.ts'
 import { LOSS_METHODS } from '../faults/losses.ts'
+import { LIST_QUERY } from './list-query.ts'
 
 const moment = (summary: string) =>
   numberParam('MICROS', `${summary}, in microseconds of the Region's time`, 0, Number.MAX_SAFE_INTEGER)
@@ -33,12 +34,27 @@ export const HISTORY_METHODS = {
       omitted: t.strict({ keys: t.number, grants: t.number, lines: t.number, totals: t.number, dependants: t.number }),
     }),
   },
-  /** `list` has the newest actions of all people, without the calls that only read. Changes have priority over uses and logins. */
+  /**
+   * A page of the actions of a period, newest first. `user` and `key` are names as `hsmlab audit user` and `hsmlab audit key` take them.
+   * `withLogins` adds logins and the calls that only read.
+   */
   actions: {
     params: t.exact(
-      t.partial({ fromMicros: KEY_HISTORY_PARAMS.fromMicros.codec, toMicros: KEY_HISTORY_PARAMS.toMicros.codec }),
+      t.partial({
+        ...LIST_QUERY,
+        user: KEY_HISTORY_PARAMS.name.codec,
+        key: KEY_HISTORY_PARAMS.name.codec,
+        withLogins: t.boolean,
+        fromMicros: KEY_HISTORY_PARAMS.fromMicros.codec,
+        toMicros: KEY_HISTORY_PARAMS.toMicros.codec,
+      }),
     ),
-    result: t.strict({ list: t.UnknownRecord, omitted: t.strict({ lines: t.number }) }),
+    result: t.strict({ page: t.UnknownRecord }),
+  },
+  /** A page of the token keys that the HSMs have held up to `atMicros`, in the machine's time. The search covers former names too. */
+  keys: {
+    params: t.exact(t.partial({ ...LIST_QUERY, atMicros: t.number })),
+    result: t.strict({ page: t.UnknownRecord }),
   },
   /** `report` is the output of `hsmlab audit findings --json`, truncated to the most severe findings if it is long. */
   findings: {

@@ -1,11 +1,13 @@
-import { eventNameOf, KMS_KEY, namedResources, shortNameOf, type TrailRecord } from '@hsmlab/aws-cloudtrail'
-import { OWN_USER_AGENT } from '@hsmlab/operator-api'
+import { type AwsCallFilter, hasWords, OWN_USER_AGENT } from '@hsmlab/operator-api'
+import { eventNameOf } from './event-names.ts'
+import { KMS_KEY, namedResources, shortNameOf } from './named-resources.ts'
+import type { TrailRecord } from './trail-record.ts'
 
-/** The record of an AWS call, as the list shows it. */
+/** The record of an AWS call, as the console lists it. */
 export type AwsCall = Pick<TrailRecord, 'eventName' | 'errorCode' | 'errorMessage'> &
   Readonly<{
     id: string
-    /** The searchable text, in lower case. */
+    /** The searchable text. */
     text: string
     /** The time of the call on the Region's clock. */
     regionMicros: number
@@ -79,7 +81,7 @@ export const callOf = (line: string): AwsCall => {
   ]
   return {
     id: eventID,
-    text: args.join(' ').toLowerCase(),
+    text: args.join(' '),
     regionMicros: Date.parse(eventTime) * 1000,
     service,
     caller,
@@ -94,20 +96,12 @@ export const callOf = (line: string): AwsCall => {
   }
 }
 
-/** The aliases of keys, by key ARN and key id. Current aliases come first, followed by the aliases seen in `calls`. */
-export const aliasesOfKeys = (
-  keys: ReadonlyArray<Readonly<{ arn: string; aliases: ReadonlyArray<string> }>>,
-  calls: ReadonlyArray<AwsCall>,
-): ReadonlyMap<string, ReadonlyArray<string>> => {
-  const known = new Map<string, ReadonlyArray<string>>()
-  const add = (key: string, alias: string): void => {
-    if (known.get(key)?.includes(alias) === true) return
-    for (const name of new Set([key, shortNameOf(key)])) known.set(name, [...(known.get(name) ?? []), alias])
-  }
-  for (const { arn, aliases } of keys) for (const alias of aliases) add(arn, alias)
-  for (const { keys: named, alias, errorCode } of calls) {
-    const [key] = named
-    if (key !== undefined && alias !== undefined && named.length === 1 && errorCode === undefined) add(key, alias)
-  }
-  return known
+/** Whether a call passes a filter. */
+export const matchesFilter = ({ words, withOwn, isRefused, toMicros = Infinity }: AwsCallFilter) => {
+  const terms = words.map(({ word, keyArns }) => ({ word, names: new Set([...keyArns, ...keyArns.map(shortNameOf)]) }))
+  return (call: AwsCall): boolean =>
+    call.regionMicros <= toMicros &&
+    (withOwn === true || !call.isOwn) &&
+    (isRefused !== true || call.errorCode !== undefined) &&
+    terms.every(({ word, names }) => hasWords(call.text, [word]) || call.keys.some((key) => names.has(key)))
 }

@@ -1,5 +1,5 @@
-import type { RegionClock, TimeExpression } from '@hsmlab/audit'
 import { DAY_MICROS, readDuration } from '@hsmlab/base'
+import type { RegionClock, TimeExpression } from './when.ts'
 
 export const TIME_EXPECTED =
   'a time in UTC: 2026-05-17, 2026-05-17T09:00, 09:00, today, yesterday, tuesday, now, or 2h for two hours ago (5m is five minutes; write a month as 30d)'
