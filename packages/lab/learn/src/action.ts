@@ -9,7 +9,7 @@ import type { Cause, Fact } from '@hsmlab/event-sourcing'
 import { type Fault, type LogName, OWN_USER_AGENT } from '@hsmlab/operator-api'
 
 type Cluster = { clusterId: string }
-type Key = { handle: number; label: string; isPrivate: boolean }
+type Key = { handle: number; label: string }
 type User = { username: string }
 type KmsKey = { arn: string }
 type Store = { storeId: string }
@@ -24,25 +24,33 @@ type Kinds = {
   ClusterInitialized: Cluster
   ClusterActivated: Cluster
   TypeChangeStarted: Cluster & { hsmType: string }
+  TypeRollbackStarted: Cluster
   TypeChanged: Cluster
+  /** The controller has begun to create an HSM. A replacement has no `zone`. */
+  HsmPlaced: Cluster & { hsmId: string; zone: string | undefined }
   HsmCreated: Cluster & { hsmId: string }
   BackupTaken: Cluster & { backupId: string }
-  KeyMade: Key
+  /** A generated pair has the handle of its private key, and `publicHandle`. */
+  KeyMade: Key & { publicHandle?: number }
   KeyCopied: Key
   KeyDeleted: { handle: number }
   UserCreated: User & { role: string }
-  LoginRefused: User
+  UserDeleted: User
+  LoginRefused: User & { role: string }
   QuorumKeyRegistered: User
   QuorumValueSet: { service: string; value: number }
-  TokenApproved: User & { approvals: number }
-  KmsKeyMade: KmsKey & { description: string; storeId: string | undefined }
+  TokenApproved: User & { service: string; approvals: number }
+  KmsKeyMade: KmsKey & { description: string; origin: string; storeId: string | undefined }
   KmsKeyUsed: KmsKey & { operation: string }
   KmsKeyEnabled: KmsKey
   KmsDeletionScheduled: KmsKey
   StoreConnected: Store
   StoreDisconnected: Store
   ObjectStored: { bucket: string; key: string; keyArn: string | undefined }
-  CallRefused: { operation: string; code: string; keyArns: ReadonlyArray<string> }
+  /** S3 has had KMS decrypt a data key. */
+  DataKeyDecrypted: KmsKey
+  /** `isByS3`: S3 made the call for a user. */
+  CallRefused: { operation: string; code: string; keyArns: ReadonlyArray<string>; isByS3: boolean }
   FaultBegan: SomeFault
   FaultEnded: SomeFault
   /** The last signature is not older than `lastMicros`. `label` is the key's label, if the key's creation is known. */
@@ -55,10 +63,9 @@ export type ActionDetail = { [Name in Kind]: WhatOf<Name> }[Kind]
 /** `untilMicros` is the end of an action with a duration. Times are microseconds of Unix time on the machine's clock. */
 export type Action = Readonly<{ atMicros: number; untilMicros?: number; log?: LogName; what: ActionDetail }>
 
-const keyOf = ({ handle, fixed, mutable }: KeyRecord) => ({
+const keyOf = ({ handle, mutable }: KeyRecord) => ({
   handle,
   label: utf8Text(fromBase64(mutable.CKA_LABEL)) ?? '',
-  isPrivate: fixed.CKA_CLASS === 'CKO_PRIVATE_KEY',
 })
 
 const onHsm = (event: HsmEvent): ActionDetail | undefined => {
@@ -67,20 +74,21 @@ const onHsm = (event: HsmEvent): ActionDetail | undefined => {
     case 'KeyCreated':
       return { _tag: 'KeyMade', ...keyOf(event.record) }
     case 'KeyPairGenerated':
-      return { _tag: 'KeyMade', ...keyOf(event.privateRecord) }
+      return { _tag: 'KeyMade', ...keyOf(event.privateRecord), publicHandle: event.publicRecord.handle }
     case 'KeyInserted':
       return { _tag: 'KeyCopied', ...keyOf(event.record) }
     case 'KeyDeleted':
       return event.source === 'client' ? { _tag: 'KeyDeleted', handle: event.tombstone.handle } : undefined
     case 'UserCreated':
-      return { _tag: 'UserCreated', username: event.username, role: event.role }
     case 'LoginRefused':
+      return { _tag: event.type, username: event.username, role: event.role }
+    case 'UserDeleted':
     case 'QuorumKeyRegistered':
       return { _tag: event.type, username: event.username }
     case 'QuorumValueSet':
       return { _tag: 'QuorumValueSet', service: event.service, value: event.value }
     case 'QuorumTokenApproved':
-      return { _tag: 'TokenApproved', username: event.username, approvals: event.approvals }
+      return { _tag: 'TokenApproved', username: event.username, service: event.service, approvals: event.approvals }
     default:
       return undefined
   }
@@ -103,6 +111,12 @@ const onController = (event: ControlEvent): ActionDetail | undefined => {
       return { _tag: 'TypeChanged', clusterId: event.clusterId }
     case 'HsmTypeChangeStarted':
       return { _tag: 'TypeChangeStarted', clusterId: event.clusterId, hsmType: event.hsmType }
+    case 'HsmTypeRollbackStarted':
+      return { _tag: 'TypeRollbackStarted', clusterId: event.clusterId }
+    case 'HsmCreationStarted':
+      return { _tag: 'HsmPlaced', clusterId: event.clusterId, hsmId: event.hsmId, zone: event.availabilityZone }
+    case 'HsmReplacementStarted':
+      return { _tag: 'HsmPlaced', clusterId: event.clusterId, hsmId: event.replacementId, zone: undefined }
     case 'HsmCreated':
       return { _tag: 'HsmCreated', clusterId: event.clusterId, hsmId: event.hsmId }
     case 'BackupTaken':
@@ -125,7 +139,7 @@ const usesIn = ({ event }: Fact<KmsEvent>): ReadonlyArray<Action> =>
 const onKms = ({ event }: Fact<KmsEvent>): ActionDetail | undefined => {
   switch (event.type) {
     case 'KeyCreated':
-      return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description, storeId: event.backing?.storeId }
+      return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description, origin: event.origin, storeId: event.backing?.storeId }
     case 'KeyEnabled':
       return { _tag: 'KmsKeyEnabled', arn: event.arn }
     case 'KeyDeletionScheduled':

@@ -6,6 +6,8 @@ import { byUsers } from './by-users.ts'
 export type StepContext = Readonly<{
   /** The actions that completed the earlier steps. */
   ticked: ReadonlyArray<Action>
+  /** All actions so far, including the current action and the automatic ones. */
+  past: ReadonlyArray<Action>
   /** The active faults that users have injected. */
   faults: ReadonlyArray<Fault>
 }>
@@ -44,25 +46,48 @@ export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name
   return action !== undefined && is(action.what) ? action.what : undefined
 }
 
-/** Whether a name is the one in a step's command, with or without a random numeric suffix. */
-const isNamed = (found: string | undefined, name: string): boolean => found?.replace(/[-_]\d+$/, '') === name
+/** Whether a name is the one in a step's command, which may add a random numeric suffix. */
+const isNamed = (found: string | undefined, name: string, hasSuffix = true): boolean =>
+  found?.replace(/[-_]\d+$/, '') === name && hasSuffix === (found !== name)
 
 /** The created key, if it has the label from the step's command. Keys of other programs complete no step, because a later step deletes this one. */
 export const createdKey = (action: Action, label: string, hasSuffix = true): WhatOf<'KeyMade'> | undefined => {
   const created = whatOf(action, 'KeyMade')
-  return isNamed(created?.label, label) && hasSuffix === (created?.label !== label) ? created : undefined
+  return isNamed(created?.label, label, hasSuffix) ? created : undefined
 }
 
-/** The ARN of the created KMS key, if it has the description from the step's command. */
-export const createdKmsKeyArn = (action: Action, description: string): string | undefined => {
-  const created = whatOf(action, 'KmsKeyMade')
-  return created?.description === description ? created.arn : undefined
+/** The details of the latest action of one of these kinds that matches. */
+export const latest = <Name extends Kind>(
+  past: ReadonlyArray<Action>,
+  kinds: ReadonlyArray<Name>,
+  matches: (what: Extract<ActionDetail, { _tag: Name }>) => boolean,
+): Extract<ActionDetail, { _tag: Name }> | undefined => {
+  const isMatch = (what: ActionDetail): what is Extract<ActionDetail, { _tag: Name }> =>
+    (kinds as ReadonlyArray<Kind>).includes(what._tag) && matches(what as Extract<ActionDetail, { _tag: Name }>)
+  const found = past.findLast(({ what }) => isMatch(what))?.what
+  return found !== undefined && isMatch(found) ? found : undefined
 }
 
-/** The user that was created, if it has the name of the step's command. */
-export const userCreated = (action: Action, name: string): string | undefined => {
+/** The cluster and zone of an HSM, unless its creation is too old to be among the actions. */
+export const placeOf = (past: ReadonlyArray<Action>, hsmId: string | undefined): WhatOf<'HsmPlaced'> | undefined =>
+  latest(past, ['HsmPlaced'], (placed) => placed.hsmId === hsmId)
+
+/** Whether a user has deleted the key with this handle. */
+export const isDeleted = (past: ReadonlyArray<Action>, handle: number | undefined): boolean =>
+  latest(past, ['KeyDeleted'], (deleted) => deleted.handle === handle) !== undefined
+
+/** A note, if the action copies the key that an earlier step created to another HSM. */
+export const keyCopied = (action: Action, created: Action | undefined): string | undefined => {
+  const copied = whatOf(action, 'KeyCopied')
+  return copied !== undefined && copied.handle === whatOf(created, 'KeyMade')?.handle && action.log !== created?.log
+    ? `replicated to ${action.log}`
+    : undefined
+}
+
+/** The crypto user that was created, if it has the name of the step's command. */
+export const cryptoUserCreated = (action: Action, name: string, hasSuffix = false): string | undefined => {
   const created = whatOf(action, 'UserCreated')
-  return isNamed(created?.username, name) ? created?.username : undefined
+  return created?.role === 'crypto-user' && isNamed(created.username, name, hasSuffix) ? created.username : undefined
 }
 
 /** The signatures, if their key has the label of the step's command. */
@@ -87,11 +112,11 @@ export const onCluster = <Name extends Kind>(
     ? whatOf(action, kind)
     : undefined
 
-/** The error code of a refused Decrypt or GetObject, if it involves the KMS key that an earlier step created. */
-export const readRefused = (action: Action, created: Action | undefined): string | undefined => {
+/** The refusal of a Decrypt or GetObject, if its cause is the state of this KMS key, and not a permission or a wrong ciphertext. */
+export const readRefused = (action: Action, arn: string | undefined): WhatOf<'CallRefused'> | undefined => {
   const refused = whatOf(action, 'CallRefused')
-  const isOfKey = refused?.keyArns.includes(whatOf(created, 'KmsKeyMade')?.arn ?? '') === true
-  return isOfKey && /^(GetObject|Decrypt)$/.test(refused.operation) ? refused.code : undefined
+  const isOfKey = refused?.keyArns.includes(arn ?? '') === true && refused.code.endsWith('KMSInvalidStateException')
+  return isOfKey && /^(GetObject|Decrypt)$/.test(refused.operation) ? refused : undefined
 }
 
 /** Users often start over after a mistake, so the newest attempts and the furthest attempt are tracked. */
@@ -111,13 +136,14 @@ const furthest = (attempts: ReadonlyArray<Attempt>): Attempt | undefined =>
  */
 export const progressOf = (exercise: Exercise, actions: ReadonlyArray<Action>): Progress => {
   const attempts: Attempt[] = []
+  const past: Action[] = []
   let running: ReadonlyArray<WhatOf<'FaultBegan'>> = []
   let faults: ReadonlyArray<Fault> = []
   /** An action with a duration can also complete a step that becomes current while the action is in progress. */
   let lasting: ReadonlyArray<Action> = []
 
   const tick = ({ done, ticked }: Attempt, action: Action, atMicros: number): boolean => {
-    const note = exercise.steps[done.length]?.done(action, { ticked, faults })
+    const note = exercise.steps[done.length]?.done(action, { ticked, past, faults })
     if (note === undefined) return false
     done.push({ atMicros, note })
     ticked.push(action)
@@ -127,7 +153,10 @@ export const progressOf = (exercise: Exercise, actions: ReadonlyArray<Action>): 
     while (lasting.some((action) => tick(attempt, action, atMicros))) continue
   }
 
-  for (const action of byUsers(actions)) {
+  const ofUsers = new Set(byUsers(actions))
+  for (const action of actions) {
+    past.push(action)
+    if (!ofUsers.has(action)) continue
     const { atMicros, untilMicros = atMicros, what } = action
     if (what._tag === 'FaultBegan' || what._tag === 'FaultEnded') {
       running = running.filter(({ id }) => id !== what.id)

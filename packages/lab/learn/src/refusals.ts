@@ -4,8 +4,8 @@ import type { Action } from './action.ts'
 
 type Call = LocalClient<ControlMethods>['call']
 
-/** The fields of a CloudTrail record that describe a refusal. */
-type RefusedCall = Readonly<{ eventName: string; eventTime: string; errorCode: string; userAgent: string }>
+/** The fields of a CloudTrail record that exercises need. */
+type CallRecord = Readonly<{ eventName: string; eventTime: string; errorCode?: string; userAgent: string; userIdentity?: Readonly<{ invokedBy?: string }> }>
 
 /** CloudTrail timestamps have a resolution of one second. */
 const SECOND_MICROS = 1_000_000
@@ -14,23 +14,28 @@ const REFUSALS_MAX = 500
 /** A refused call may mention its key only in the error message. */
 const KEY_ARNS = /arn:[\w-]+:kms:[\w-]+:\d+:key\/[\w-]+/g
 
-const refusalIn = (line: string): ReadonlyArray<Action> => {
-  if (!line.includes('"errorCode":')) return []
-  const { eventName, eventTime, errorCode, userAgent } = JSON.parse(line) as RefusedCall
+const S3 = 's3.amazonaws.com'
+
+const actionsInCall = (line: string): ReadonlyArray<Action> => {
+  if (!line.includes('"errorCode":') && !line.includes(`"invokedBy":"${S3}"`)) return []
+  const { eventName: operation, eventTime, errorCode: code, userAgent, userIdentity } = JSON.parse(line) as CallRecord
   if (userAgent === OWN_USER_AGENT) return []
   const atMicros = Date.parse(eventTime) * 1000
-  const what = {
-    _tag: 'CallRefused',
-    operation: eventName,
-    code: errorCode,
-    keyArns: line.match(KEY_ARNS) ?? [],
-  } as const
-  return [{ atMicros, untilMicros: atMicros + SECOND_MICROS, what }]
+  const time = { atMicros, untilMicros: atMicros + SECOND_MICROS }
+  const [keyArns, isByS3] = [[...new Set(line.match(KEY_ARNS))], userIdentity?.invokedBy === S3]
+  if (code !== undefined) return [{ ...time, what: { _tag: 'CallRefused', operation, code, keyArns, isByS3 } }]
+  return operation === 'Decrypt' ? keyArns.map((arn) => ({ ...time, what: { _tag: 'DataKeyDecrypted', arn } })) : []
+}
+
+/** Keeps only the newest decryption with each key, so that a program that reads many objects does not displace the refusals. */
+const withoutRepeats = (newestFirst: ReadonlyArray<Action>): ReadonlyArray<Action> => {
+  const seen = new Set<string>()
+  return newestFirst.filter(({ what }) => what._tag !== 'DataKeyDecrypted' || (!seen.has(what.arn) && seen.add(what.arn)))
 }
 
 /**
- * Reads the refusals among the users' latest AWS calls, with times on the Region's clock. Returns the same array until there are new
- * refusals.
+ * Reads the refusals and S3's decryptions among the users' latest AWS calls, with times on the Region's clock. Returns the same array
+ * until there are new ones.
  */
 export const refusalReader = (call: Call): (() => Promise<ReadonlyArray<Action>>) => {
   let newest: string | undefined
@@ -45,12 +50,12 @@ export const refusalReader = (call: Call): (() => Promise<ReadonlyArray<Action>>
       const { calls } = answer.right
       first ??= calls[0]
       const known = newest === undefined ? -1 : calls.indexOf(newest)
-      fresh.push(...calls.slice(0, known < 0 ? calls.length : known).flatMap(refusalIn))
+      fresh.push(...calls.slice(0, known < 0 ? calls.length : known).flatMap(actionsInCall))
       before = answer.right.before
       if (known >= 0 || before === undefined) break
     }
     newest = first ?? newest
-    if (fresh.length > 0) refusals = [...fresh, ...refusals].slice(0, REFUSALS_MAX)
+    if (fresh.length > 0) refusals = withoutRepeats([...fresh, ...refusals]).slice(0, REFUSALS_MAX)
     return refusals
   }
 }

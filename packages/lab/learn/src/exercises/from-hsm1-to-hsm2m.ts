@@ -1,5 +1,5 @@
 import type { HomeZones } from '@hsmlab/domain/cluster'
-import { clusterStarted, type Exercise, onCluster } from '../progress.ts'
+import { clusterStarted, type Exercise, latest, onCluster } from '../progress.ts'
 import { ACTIVATE, AWS, INITIALIZE, createCluster, createHsm } from './commands.ts'
 
 export const fromHsm1ToHsm2m = ([firstZone, secondZone]: HomeZones): Exercise => ({
@@ -43,7 +43,13 @@ export const fromHsm1ToHsm2m = ([firstZone, secondZone]: HomeZones): Exercise =>
       title: 'See that all HSMs are new',
       text: 'The users and keys came along. For 24 hours you can go back with the same command.',
       command: 'hsmlab status',
-      done: (action, { ticked: [first] }) => onCluster(action, 'TypeChanged', first) && 'All HSMs are hsm2m.medium.',
+      done: (action, { past, ticked: [first] }) => {
+        const changed = onCluster(action, 'TypeChanged', first)
+        if (changed === undefined) return undefined
+        // A rollback ends with the same event.
+        const cause = latest(past, ['TypeChangeStarted', 'TypeRollbackStarted'], ({ clusterId }) => clusterId === changed.clusterId)
+        return cause?._tag === 'TypeChangeStarted' && cause.hsmType === 'hsm2m.medium' ? 'All HSMs are hsm2m.medium.' : undefined
+      },
     },
   ],
 })

@@ -1,5 +1,5 @@
 import type { HomeZones } from '@hsmlab/domain/cluster'
-import { type Exercise, createdKey, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, keyCopied, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
@@ -15,7 +15,7 @@ export const keyOnOneHsm = ([firstZone, ...others]: HomeZones): Exercise => ({
       text: `Only the HSM in ${firstZone} is left.`,
       command: others.map((zone) => `hsmlab chaos kill-az ${zone}`).join('\n'),
       done: (action, { faults }) =>
-        whatOf(action, 'FaultBegan') && areKilled(faults, ...others) ? `kill-az ${others.join(' and ')}` : undefined,
+        (whatOf(action, 'FaultBegan') ?? whatOf(action, 'FaultEnded')) && areKilled(faults, ...others) && !areKilled(faults, firstZone) ? `kill-az ${others.join(' and ')}` : undefined,
     },
     {
       title: 'Make a key all the same',
@@ -45,10 +45,7 @@ configure-cli --enable-key-availability-check`,
       title: 'See the key arrive',
       text: 'It is on several HSMs now, and as safe as others.',
       command: 'hsmlab status',
-      done: (action, { ticked }) =>
-        whatOf(action, 'KeyCopied')?.handle === whatOf(ticked[1], 'KeyMade')?.handle
-          ? `replicated to ${action.log}`
-          : undefined,
+      done: (action, { ticked: [, created] }) => keyCopied(action, created),
     },
   ],
 })

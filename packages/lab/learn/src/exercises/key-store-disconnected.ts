@@ -1,12 +1,19 @@
-import { type Exercise, createdKmsKeyArn, readRefused, type Step, whatOf } from '../progress.ts'
+import type { Action, WhatOf } from '../action.ts'
+import { type Exercise, latest, readRefused, type Step, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
+
+/** The creation of the KMS key that an action has used. */
+const keyOf = (past: ReadonlyArray<Action>, use: Action | undefined): WhatOf<'KmsKeyMade'> | undefined => {
+  const used = whatOf(use, 'KmsKeyUsed')
+  return used && latest(past, ['KmsKeyMade'], ({ arn }) => arn === used.arn)
+}
 
 /** Waits for the key store of the first step's key. */
 const ofStore =
   (kind: 'StoreConnected' | 'StoreDisconnected'): Step['done'] =>
-  (action, { ticked: [first] }) => {
+  (action, { past, ticked: [first] }) => {
     const storeId = whatOf(action, kind)?.storeId
-    return storeId === whatOf(first, 'KmsKeyMade')?.storeId ? storeId : undefined
+    return storeId !== undefined && storeId === keyOf(past, first)?.storeId ? storeId : undefined
   }
 
 export const keyStoreDisconnected: Exercise = {
@@ -23,7 +30,12 @@ store=$(${AWS} kms describe-key --key-id alias/hsmlab --query KeyMetadata.Custom
 key=$(${AWS} kms create-key --description learn-letter --origin AWS_CLOUDHSM --custom-key-store-id $store \\
   --query KeyMetadata.Arn --output text)
 ${AWS} kms encrypt --key-id $key --plaintext fileb://letter.txt --query CiphertextBlob --output text | base64 -d > letter.sealed`,
-      done: (action) => createdKmsKeyArn(action, 'learn-letter'),
+      done: (action, { past }) => {
+        // KMS records only a key's last use within a few seconds, which may be the decryption of the letter.
+        if (!/^(En|De)crypt$/.test(whatOf(action, 'KmsKeyUsed')?.operation ?? '')) return undefined
+        const key = keyOf(past, action)
+        return key?.description === 'learn-letter' && key.origin === 'AWS_CLOUDHSM' ? key.arn : undefined
+      },
     },
     {
       title: 'Disconnect the key store',
@@ -35,7 +47,13 @@ ${AWS} kms encrypt --key-id $key --plaintext fileb://letter.txt --query Cipherte
       title: 'See that KMS refuses',
       text: 'S3 and all others that ask KMS are refused too.',
       command: `${AWS} kms decrypt --ciphertext-blob fileb://letter.sealed`,
-      done: (action, { ticked: [first] }) => readRefused(action, first),
+      done: (action, { past, ticked: [first] }) => {
+        const refused = readRefused(action, whatOf(first, 'KmsKeyUsed')?.arn)
+        if (refused === undefined) return undefined
+        const key = keyOf(past, first)
+        const change = latest(past, ['StoreConnected', 'StoreDisconnected'], ({ storeId }) => storeId === key?.storeId)
+        return change?._tag === 'StoreDisconnected' ? refused.code : undefined
+      },
     },
     {
       title: 'Connect it again',
@@ -49,7 +67,7 @@ ${AWS} kms encrypt --key-id $key --plaintext fileb://letter.txt --query Cipherte
       command: `${AWS} kms decrypt --ciphertext-blob fileb://letter.sealed --query Plaintext --output text | base64 -d`,
       done: (action, { ticked: [first] }) => {
         const used = whatOf(action, 'KmsKeyUsed')
-        return used?.operation === 'Decrypt' && used.arn === whatOf(first, 'KmsKeyMade')?.arn
+        return used?.operation === 'Decrypt' && used.arn === whatOf(first, 'KmsKeyUsed')?.arn
           ? 'KMS has decrypted.'
           : undefined
       },

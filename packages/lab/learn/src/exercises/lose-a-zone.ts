@@ -1,5 +1,5 @@
 import type { HomeZones } from '@hsmlab/domain/cluster'
-import { type Exercise, createdKey, signedWith, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, keyCopied, placeOf, signedWith, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
@@ -60,19 +60,19 @@ done`,
       title: 'Give the zone back',
       text: 'Its HSM returns with its own log, which knows nothing of the new key.',
       command: `hsmlab chaos heal ${zone}`,
-      done: (action) => {
+      done: (action, { faults }) => {
         const ended = whatOf(action, 'FaultEnded')
-        return ended !== undefined && areKilled([ended.fault], zone) ? ended.text : undefined
+        return ended !== undefined && areKilled([ended.fault], zone) && !areKilled(faults, zone) ? ended.text : undefined
       },
     },
     {
       title: 'See the key arrive',
       text: 'The HSMs compare their digests, and replicate the missing keys.',
       command: 'hsmlab status',
-      done: (action, { ticked }) =>
-        whatOf(action, 'KeyCopied')?.handle === whatOf(ticked[3], 'KeyMade')?.handle
-          ? `replicated to ${action.log}`
-          : undefined,
+      done: (action, { past, ticked }) => {
+        const note = keyCopied(action, ticked[3])
+        return note !== undefined && (placeOf(past, action.log)?.zone ?? zone) === zone ? note : undefined
+      },
     },
   ],
 })

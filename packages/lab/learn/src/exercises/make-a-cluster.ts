@@ -1,5 +1,5 @@
 import type { HomeZones } from '@hsmlab/domain/cluster'
-import { clusterStarted, type Exercise, onCluster, userCreated } from '../progress.ts'
+import { clusterStarted, cryptoUserCreated, type Exercise, onCluster, placeOf, whatOf } from '../progress.ts'
 import { ACTIVATE, AS_ADMIN, createCluster, createHsm, INITIALIZE } from './commands.ts'
 
 export const makeACluster = ([firstZone, secondZone]: HomeZones): Exercise => ({
@@ -37,13 +37,19 @@ export const makeACluster = ([firstZone, secondZone]: HomeZones): Exercise => ({
       title: 'Create a crypto user',
       text: 'Admins manage users. Crypto users have keys.',
       command: `${AS_ADMIN} user create --username alice --role crypto-user --password password2`,
-      done: (action) => userCreated(action, 'alice'),
+      done: (action, { past, ticked: [first] }) => {
+        const username = cryptoUserCreated(action, 'alice')
+        return username && placeOf(past, action.log)?.clusterId === whatOf(first, 'ClusterStarted')?.clusterId ? username : undefined
+      },
     },
     {
       title: 'Create a second HSM, in another zone',
       text: 'A key may be used when two HSMs have it.',
       command: createHsm(secondZone, 1),
-      done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
+      done: (action, { past, ticked: [first, firstHsm] }) => {
+        const hsmId = onCluster(action, 'HsmCreated', first)?.hsmId
+        return hsmId && placeOf(past, hsmId)?.zone !== placeOf(past, whatOf(firstHsm, 'HsmCreated')?.hsmId)?.zone ? hsmId : undefined
+      },
     },
   ],
 })

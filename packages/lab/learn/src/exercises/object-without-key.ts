@@ -1,4 +1,4 @@
-import { type Exercise, createdKmsKeyArn, readRefused, whatOf } from '../progress.ts'
+import { type Exercise, readRefused, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
 
 export const objectWithoutKey: Exercise = {
@@ -10,7 +10,10 @@ export const objectWithoutKey: Exercise = {
       title: 'Make a key',
       text: 'KMS keeps this one in HSMs of AWS.',
       command: `key=$(${AWS} kms create-key --description learn-diary --query KeyMetadata.Arn --output text)`,
-      done: (action) => createdKmsKeyArn(action, 'learn-diary'),
+      done: (action) => {
+        const created = whatOf(action, 'KmsKeyMade')
+        return created?.description === 'learn-diary' && created.origin === 'AWS_KMS' ? created.arn : undefined
+      },
     },
     {
       title: 'Store an object under it',
@@ -39,7 +42,10 @@ ${AWS} s3 cp diary.txt s3://$bucket/diary.txt --sse aws:kms --sse-kms-key-id $ke
       title: 'Try to read the object',
       text: 'S3 has all its bytes, and cannot decrypt them.',
       command: `${AWS} s3 cp s3://$bucket/diary.txt -`,
-      done: (action, { ticked: [first] }) => readRefused(action, first),
+      done: (action, { ticked: [first] }) => {
+        const refused = readRefused(action, whatOf(first, 'KmsKeyMade')?.arn)
+        return refused?.operation === 'GetObject' || refused?.isByS3 === true ? refused.code : undefined
+      },
     },
     {
       title: 'Change your mind',
@@ -52,12 +58,8 @@ ${AWS} s3 cp diary.txt s3://$bucket/diary.txt --sse aws:kms --sse-kms-key-id $ke
       title: 'Read the object',
       text: 'S3 asks KMS to decrypt the data key.',
       command: `${AWS} s3 cp s3://$bucket/diary.txt -`,
-      done: (action, { ticked: [first] }) => {
-        const used = whatOf(action, 'KmsKeyUsed')
-        return used?.operation === 'Decrypt' && used.arn === whatOf(first, 'KmsKeyMade')?.arn
-          ? 'KMS has decrypted the data key.'
-          : undefined
-      },
+      done: (action, { ticked: [first] }) =>
+        whatOf(action, 'DataKeyDecrypted')?.arn === whatOf(first, 'KmsKeyMade')?.arn ? 'KMS has decrypted the data key.' : undefined,
     },
   ],
 }

@@ -1,4 +1,5 @@
-import { type Exercise, userCreated, whatOf } from '../progress.ts'
+import type { Action } from '../action.ts'
+import { cryptoUserCreated, type Exercise, latest, whatOf } from '../progress.ts'
 import { AS_ADMIN } from './commands.ts'
 
 /** Signs all tokens in a file with `openssl pkeyutl`, as the AWS documentation describes. */
@@ -14,6 +15,20 @@ if (file.token) file.signatures.push({ username: name, role: 'admin', signature:
 writeFileSync(path, JSON.stringify(file))
 END`
 
+const APPROVERS = ['anna', 'ben']
+
+/** A note, if the action concerns an approver, and `holds` is true for both of them now. */
+const ofBoth = (username: string | undefined, holds: (name: string) => boolean): string | undefined =>
+  APPROVERS.includes(username ?? '') && APPROVERS.every(holds) ? APPROVERS.join(' and ') : undefined
+
+const isAdmin = (past: ReadonlyArray<Action>, name: string): boolean => {
+  const change = latest(past, ['UserCreated', 'UserDeleted'], ({ username }) => username === name)
+  return change?._tag === 'UserCreated' && change.role === 'admin'
+}
+
+const hasKey = (past: ReadonlyArray<Action>, name: string): boolean =>
+  latest(past, ['QuorumKeyRegistered', 'UserDeleted'], ({ username }) => username === name)?._tag === 'QuorumKeyRegistered'
+
 export const quorum: Exercise = {
   name: 'quorum',
   title: 'Two of three must agree',
@@ -26,7 +41,7 @@ export const quorum: Exercise = {
       command: `for name in anna ben; do
   ${AS_ADMIN} user create --username $name --role admin --password password2
 done`,
-      done: (action) => userCreated(action, 'ben'),
+      done: (action, { past }) => ofBoth(whatOf(action, 'UserCreated')?.username, (name) => isAdmin(past, name)),
     },
     {
       title: 'Register their keys',
@@ -40,7 +55,7 @@ for name in anna ben; do (
   node sign.mjs $name $name.json
   cloudhsm-cli user change-quorum token-sign register --public-key $name.pub --signed-token $name.json
 ) done`,
-      done: (action) => (whatOf(action, 'QuorumKeyRegistered')?.username === 'ben' ? 'anna and ben' : undefined),
+      done: (action, { past }) => ofBoth(whatOf(action, 'QuorumKeyRegistered')?.username, (name) => hasKey(past, name)),
     },
     {
       title: 'Demand two approvals',
@@ -65,7 +80,7 @@ for name in anna ben; do (
 } | cloudhsm-cli interactive`,
       done: (action) => {
         const approved = whatOf(action, 'TokenApproved')
-        return approved?.username === 'admin' && approved.approvals > 1
+        return approved?.username === 'admin' && approved.service === 'user' && approved.approvals > 1
           ? `${approved.approvals} have approved`
           : undefined
       },
@@ -74,7 +89,11 @@ for name in anna ben; do (
       title: 'See the new user',
       text: 'The last command has created carol with the approved token.',
       command: 'cloudhsm-cli user list',
-      done: (action) => userCreated(action, 'carol'),
+      done: (action, { past }) => {
+        const username = cryptoUserCreated(action, 'carol')
+        // With a quorum value of 1, an admin needs no token.
+        return username && latest(past, ['QuorumValueSet'], ({ service }) => service === 'user')?.value !== 1 ? username : undefined
+      },
     },
   ],
 }

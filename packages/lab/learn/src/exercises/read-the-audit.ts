@@ -1,4 +1,4 @@
-import { type Exercise, createdKey, userCreated, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, cryptoUserCreated, whatOf } from '../progress.ts'
 import { AS_ADMIN, AS_USER } from './commands.ts'
 
 export const readTheAudit: Exercise = {
@@ -12,7 +12,7 @@ export const readTheAudit: Exercise = {
       command: `auditor=auditor_$RANDOM
 ${AS_ADMIN} user create --username $auditor --role crypto-user --password password3`,
       look: 'hsmlab audit show | grep -A 9 CN_CREATE_USER',
-      done: (action) => userCreated(action, 'auditor'),
+      done: (action) => cryptoUserCreated(action, 'auditor', true),
     },
     {
       title: 'Give a wrong password',
@@ -20,8 +20,8 @@ ${AS_ADMIN} user create --username $auditor --role crypto-user --password passwo
       command: 'CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=$auditor:guess cloudhsm-cli key list',
       look: 'hsmlab audit show | tail -n 20',
       done: (action, { ticked: [first] }) => {
-        const username = whatOf(action, 'LoginRefused')?.username
-        return username === whatOf(first, 'UserCreated')?.username ? username : undefined
+        const refused = whatOf(action, 'LoginRefused')
+        return refused?.role === 'crypto-user' && refused.username === whatOf(first, 'UserCreated')?.username ? refused.username : undefined
       },
     },
     {

@@ -1,6 +1,19 @@
 import type { HomeZones } from '@hsmlab/domain/cluster'
-import { clusterStarted, type Exercise, createdKey, onCluster, whatOf } from '../progress.ts'
+import type { Action } from '../action.ts'
+import { clusterStarted, type Exercise, createdKey, isDeleted, onCluster, placeOf, whatOf } from '../progress.ts'
 import { AS_USER, AWS } from './commands.ts'
+
+/** Whether a backup was taken of the key's cluster, after the key's creation and before its deletion. */
+const holdsKey = (past: ReadonlyArray<Action>, backupId: string, created: Action | undefined): boolean => {
+  const taken = past.findLastIndex((action) => whatOf(action, 'BackupTaken')?.backupId === backupId)
+  const clusterId = whatOf(past[taken], 'BackupTaken')?.clusterId
+  return (
+    created !== undefined &&
+    taken > past.indexOf(created) &&
+    (placeOf(past, created.log)?.clusterId ?? clusterId) === clusterId &&
+    !isDeleted(past.slice(0, taken), whatOf(created, 'KeyMade')?.handle)
+  )
+}
 
 export const restoreABackup = ([zone]: HomeZones): Exercise => ({
   name: 'restore-a-backup',
@@ -24,7 +37,10 @@ ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       command: `cluster=$(${AWS} cloudhsmv2 describe-clusters --query 'Clusters[0].ClusterId' --output text)
 ${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone ${zone}`,
       look: `${AWS} cloudhsmv2 describe-backups`,
-      done: (action) => whatOf(action, 'BackupTaken')?.backupId,
+      done: (action, { past, ticked: [first] }) => {
+        const backupId = whatOf(action, 'BackupTaken')?.backupId
+        return backupId !== undefined && holdsKey(past, backupId, first) ? backupId : undefined
+      },
     },
     {
       title: 'Delete the key',
@@ -44,9 +60,9 @@ ${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone ${zone}`,
 clone=$(${AWS} cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS --source-backup-id $backup \\
   --tag-list Key=Name,Value=learn-restored \\
   --subnet-ids $(${AWS} ec2 describe-subnets --query 'Subnets[].SubnetId' --output text) --query Cluster.ClusterId --output text)`,
-      done: (action) => {
+      done: (action, { past, ticked: [first] }) => {
         const started = clusterStarted(action, 'learn-restored')
-        return started?.backupId === undefined ? undefined : `${started.clusterId} from ${started.backupId}`
+        return started?.backupId !== undefined && holdsKey(past, started.backupId, first) ? `${started.clusterId} from ${started.backupId}` : undefined
       },
     },
     {

@@ -1,4 +1,4 @@
-import { type Exercise, createdKey, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, isDeleted, keyCopied, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 
 export const signAFile: Exercise = {
@@ -14,17 +14,14 @@ ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $nam
   --public-attributes verify=true --private-attributes sign=true`,
       done: (action) => {
         const created = createdKey(action, 'contract')
-        return created?.isPrivate === true ? `Key ${created.label}` : undefined
+        return created?.publicHandle === undefined ? undefined : `Key ${created.label}`
       },
     },
     {
       title: 'See it on a second HSM',
       text: 'The client replicates each new key before you may use it. You need not do anything.',
       command: 'hsmlab status',
-      done: (action, { ticked: [pair] }) =>
-        whatOf(action, 'KeyCopied')?.handle === whatOf(pair, 'KeyMade')?.handle
-          ? `replicated to ${action.log}`
-          : undefined,
+      done: (action, { ticked: [pair] }) => keyCopied(action, pair),
     },
     {
       title: 'Sign',
@@ -44,10 +41,11 @@ ${AS_USER} crypto sign ecdsa --key-filter attr.label=\${name:?} attr.class=priva
       text: 'Old signatures can still be verified. Nobody can make new ones.',
       command: `${AS_USER} key delete --filter attr.label=\${name:?} attr.class=private-key
 ${AS_USER} key delete --filter attr.label=\${name:?}`,
-      done: (action, { ticked: [pair] }) =>
-        whatOf(action, 'KeyDeleted')?.handle === whatOf(pair, 'KeyMade')?.handle
-          ? 'The private key is gone.'
-          : undefined,
+      done: (action, { past, ticked: [pair] }) => {
+        const [deleted, created] = [whatOf(action, 'KeyDeleted'), whatOf(pair, 'KeyMade')]
+        const handles = [created?.handle, created?.publicHandle]
+        return deleted !== undefined && handles.every((handle) => isDeleted(past, handle)) ? 'Both keys are gone.' : undefined
+      },
     },
   ],
 }
