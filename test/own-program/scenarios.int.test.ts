@@ -178,8 +178,9 @@ test.serial('the console rejects scenarios that run commands or request URLs', a
     `load: [{ name: a, kind: http, url: '${instance.ready.endpoint}' }]`,
   ]) {
     await writeFile(instance.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
-    const answer = await control.right.call('runScenario', { name: instance.file('mine.yaml') }, () => undefined)
-    t.regex(E.isLeft(answer) ? answer.left.message : 'it ran', /does not start from the console/)
+    const name = instance.file('mine.yaml')
+    t.like(await control.right.call('runScenario', { name }), { left: { code: 'NoSuchScenario' } })
+    t.regex((await instance.hsmlab('chaos', 'run', '--from-console', name)).text, /does not start from the console/)
   }
   t.false(existsSync(instance.file('ran')))
 })

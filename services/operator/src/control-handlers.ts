@@ -9,6 +9,7 @@ import {
   type LocalHandlers,
   mergedMetrics,
   pickApi,
+  type ScenarioMethods,
 } from '@hsmlab/operator-api'
 import { inTime, type MetricSource } from '@hsmlab/ports'
 import { callAny, callEach } from './call-each.ts'
@@ -26,7 +27,7 @@ import { quorumTokens } from './quorum-tokens.ts'
 import { joinedRecorder } from './recording.ts'
 import { joinedRefusals } from './refusals.ts'
 import { type RestoreDeps, restoreHandlers } from './restore-handlers.ts'
-import type { HistoryReader, ScenarioRunner } from './services.ts'
+import type { HistoryReader } from './services.ts'
 import { type StatusDeps, statusHandler, withTimeouts } from './status-handler.ts'
 import { watchHandler } from './watch-handler.ts'
 
@@ -38,7 +39,7 @@ export type OperatorDeps = StatusDeps &
     sign: LocalHandlers<ControlMethods>['sign']
     metrics: ReadonlyArray<MetricSource>
     /** Missing in a container, which has no command line to run scenarios with. */
-    scenarios?: ScenarioRunner | undefined
+    scenarios?: LocalHandlers<ScenarioMethods> | undefined
     /** Missing in a container, like `scenarios`. */
     runKeyTask?: LocalHandlers<ControlMethods>['runKeyTask'] | undefined
     /** The published logins of the ready-made cluster. */
@@ -55,12 +56,18 @@ export type OperatorDeps = StatusDeps &
     writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   }>
 
-type ScenarioList = ReadonlyArray<Readonly<{ name: string; description: string }>>
-
-const noScenariosHere = E.left({
+const noScenariosHere = async () => E.left({
   code: 'NotPossibleHere',
   message: 'This instance runs in containers. Start scenarios on the host: hsmlab chaos run NAME --docker',
 })
+
+const NO_SCENARIOS: LocalHandlers<ScenarioMethods> = {
+  scenarios: noScenariosHere,
+  runScenario: noScenariosHere,
+  scenarioRun: async () => E.right({}),
+  stopScenario: noScenariosHere,
+  scenarioReport: noScenariosHere,
+}
 
 const noCommandLineHere = async () =>
   E.left({ code: 'NotPossibleHere', message: 'This instance runs in containers. Run the command on the host.' })
@@ -191,15 +198,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       return E.right({ metrics: mergedMetrics([...measured.flat(), ...ofDisk]) })
     },
     runKeyTask: deps.runKeyTask ?? noCommandLineHere,
-    scenarios: async () => {
-      const listed = await (deps.scenarios?.list() ?? noScenariosHere)
-      return E.map((scenarios: ScenarioList) => ({ scenarios }))(listed)
-    },
-    runScenario: async ({ name }, { emit, onGone }) => {
-      const print = (text: string): void => void emit({ text })
-      const result = await (deps.scenarios?.run(name, print, onGone) ?? noScenariosHere)
-      return E.map((report: unknown) => ({ report }))(result)
-    },
+    ...(deps.scenarios ?? NO_SCENARIOS),
   }
 }
 

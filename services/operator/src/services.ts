@@ -2,7 +2,6 @@ import type {
   CallResult,
   EventsQuery,
   ClusterSummary,
-  ControlMethods,
   HistoryMethods,
   HostMethods,
   ParamsOf,
@@ -13,13 +12,6 @@ import type {
 import type { OutdatedVolume } from './diagnosis/container-hints.ts'
 
 export type HsmSummary = ClusterSummary['hsms'][number]
-
-/** Runs the built-in scenarios. */
-export interface ScenarioRunner {
-  readonly list: () => CallResult<ResultOf<ControlMethods['scenarios']>['scenarios']>
-  /** Resolves to the report. `onGone` registers a function that stops the scenario early. */
-  readonly run: (name: string, print: (line: string) => void, onGone: (stop: () => void) => void) => CallResult<unknown>
-}
 
 /** Runs a query that reads all logs. `onGone` registers a function that cancels the query. */
 export type HistoryReader = <Name extends keyof HistoryMethods>(

@@ -14,6 +14,9 @@ import { CHECKPOINT_FOLDER } from './checkpoint-stages.ts'
 /** `--from` unpacks a saved state here, and then moves it up. */
 export const RESTORE_DRAFT = 'restore.draft'
 
+/** The record and the reports of the last scenario that was started from the console. */
+export const SCENARIO_RUN_FOLDER = 'scenario-run'
+
 /** An empty file, which says that hsmlab may use its names in this folder. See `data-folder-problem.ts`. */
 export const FOLDER_MARKER = '.hsmlab-folder'
 
@@ -130,6 +133,7 @@ const DATA_FOLDER: Layout = [
   ),
   folder('last-known', files('(region|client-proxy)(.draft)?')),
   folder('log', files(`(${TITLE}|nats).log(.\\d)?`)),
+  folder(SCENARIO_RUN_FOLDER, files('run.json|report.(html|json)|[a-z-]+.expanded.yaml')),
   folder('run', files(`${TOOL}.log(.\\d{4}(-\\d\\d){2,3})?`)),
 ]
 

@@ -50,6 +50,7 @@ import { holdWrites } from './hold-writes.ts'
 import { keyTaskRunner } from './key-task-runner.ts'
 import { type JournalOptions, openJournal } from './open-journal.ts'
 import { scenarioRunner } from './scenario-runner.ts'
+import type { ScenarioRuns } from './scenario-runs.ts'
 import { type ConsolePort, serveConsole, type ServedConsole } from './serve-console.ts'
 import { tunnelTargets } from './tunnel-targets.ts'
 
@@ -130,6 +131,7 @@ type Operator = Readonly<{
 const openOperator = async (
   options: OperatorServerOptions,
   served: () => ServedConsole | undefined,
+  scenarios: ScenarioRuns | undefined,
   isReset = false,
 ): Promise<Operator> => {
   const { runMode, apis, services, dataDirectory, file, hosts, composeVariables: variables } = options
@@ -207,7 +209,7 @@ const openOperator = async (
     findRemovedLogs: options.writeLogs === undefined ? () => findRemovedStores(options.root) : undefined,
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
-    scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root, file().region),
+    scenarios: scenarios?.handlers,
     runKeyTask: runMode === 'compose' ? undefined : keyTaskRunner(options.root),
   })
   const stopSampling = sampleFigures(
@@ -232,7 +234,8 @@ export const openOperatorServer = async (
 ): Promise<E.Either<StartFailure, OperatorServer>> => {
   const { controlSocket, file } = options
   let served: ServedConsole | undefined
-  let operator = await openOperator(options, () => served)
+  const scenarios = options.runMode === 'compose' ? undefined : scenarioRunner(options.root, file().region)
+  let operator = await openOperator(options, () => served, scenarios)
   // The start ends by printing these logins. This call only warms the HSMs' cache of password hashes, so a failure can be ignored.
   clusterLogins(options.apis, READY_MADE_LOGINS).catch(() => undefined)
   const switched = handlerSwitch<ControlMethods>(operator.handlers, options.onCall)
@@ -247,7 +250,7 @@ export const openOperatorServer = async (
   }
   const close = async (): Promise<void> => {
     await served?.close()
-    await operator.close(true)
+    await Promise.all([scenarios?.close(), operator.close(true)])
     await control.right.close()
   }
   if (options.console !== undefined) {
@@ -262,11 +265,12 @@ export const openOperatorServer = async (
   return E.right({
     saveFaults: (by, idMax) => operator.chaos.save(by, idMax),
     detach: () => {
+      scenarios?.interruptByReset()
       switched.detach()
       return operator.close(false)
     },
     attach: async (next, prepare) => {
-      operator = await openOperator({ ...options, ...next }, () => served, true)
+      operator = await openOperator({ ...options, ...next }, () => served, scenarios, true)
       return prepare(operator.chaos).finally(() => switched.attach(operator.handlers))
     },
     close,

@@ -24,7 +24,6 @@ const UNLIMITED: ReadonlySet<string> = new Set<keyof Handlers>([
   'status',
   'watch',
   'followCalls',
-  'runScenario',
   'keyStory',
   'actions',
   'keys',

@@ -192,6 +192,15 @@ const withFileSettings = async (
   })
 }
 
+/** The instance that has started this process gets the run's footprint. When that instance dies, nothing is left to heal or to report to. */
+const reportToParent = (): RunIo['onBegin'] => {
+  const exit = (): never => process.exit(EXIT.interrupted)
+  if (process.send === undefined) return undefined
+  if (!process.connected) exit()
+  process.once('disconnect', exit)
+  return (footprint) => void process.send?.(footprint, () => undefined)
+}
+
 /** Runs scenarios one after the other. Ctrl-C heals the faults and stops. */
 export const runScenarios = async (
   files: ReadonlyArray<string>,
@@ -237,6 +246,7 @@ export const runScenarios = async (
     search: searchPort({ failOn: gate.failOn ?? 5, acceptances: acceptances.right }),
     log: (text) => writeText(io.errors, `${text}\n`),
     confirm,
+    onBegin: chosen.isFromConsole ? reportToParent() : undefined,
     progressOf: (scenario) => progressOn(io.errors, scenario),
     parseUpArguments: (args, hasCopies) =>
       parseUpArguments([...configArguments(chosen), ...args], io.environment, hasCopies),

@@ -1,24 +1,30 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
+import { countText } from '@hsmlab/base'
+import type { ScenarioRun } from '@hsmlab/operator-api'
 import { rulesOffText } from '@hsmlab/ports'
 import type { Report } from '@hsmlab/scenario'
-import { scenarioCommand } from '../commands.ts'
+import { fixCommand, scenarioCommand } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { connection } from '../live.ts'
+import { Command } from '../components/command.tsx'
 import { Head } from '../components/head.tsx'
 import {
-  isRunning,
+  clickProblem,
+  isActive,
+  lastReport,
   lastRun,
   listScenarios,
-  type ScenarioRun,
-  runScenario,
+  onClicked,
+  saveReport,
   scenarios,
   type Scenario,
+  watchRun,
 } from '../scenario-run.ts'
 import { span } from '../time-text.ts'
 import { isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
-import { valueOf } from '../loadable.ts'
+import { LOADING, valueOf } from '../loadable.ts'
 import { SmallCluster } from './small-cluster.tsx'
 
 const TONES = {
@@ -29,6 +35,7 @@ const TONES = {
   held: '',
   broken: 'bad',
   'not checked': 'mid',
+  'not run': 'bad',
 } as const
 
 const milliseconds = (millis: number | undefined): string => (millis === undefined ? '–' : `${Math.round(millis)} ms`)
@@ -39,7 +46,7 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
     {[...(report.unchecked ?? []), report.warning ?? [], rulesOffText(report.rulesOff) ?? []].flat().map((line) => (
       <p key={line}>{line}</p>
     ))}
-    <table>
+    <table class="scenario-clients">
       <thead>
         <tr>
           <th scope="col">Programs</th>
@@ -80,25 +87,75 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
   </>
 )
 
-const Result = ({ run }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
-  const { name, lines, report, problem } = run
+/** The keys, users and other effects that a run has left on this instance. */
+const Left = ({ run: { footprint, leftovers, lasting } }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
+  const { keyCount = 0, users = [], commands = [], problem } = leftovers ?? {}
+  const keys = `labels that start with ${footprint?.keyPrefix}`
+  const left = [
+    ...(keyCount > 0 ? [`${countText(keyCount, 'key')} with ${keys}`] : []),
+    ...users.map((username) => `the user ${username}`),
+  ]
+  return (
+    <>
+      <p>
+        Its faults end with it.{' '}
+        {leftovers === undefined
+          ? `It may have left ${[`keys with ${keys}`, ...(footprint?.users ?? []).map((name) => `the user ${name}`)].join(', ')}.`
+          : left.length > 0
+            ? `It has left ${left.join(', ')}. To remove them:`
+            : problem === undefined && 'None of its keys and users is left.'}
+      </p>
+      {commands.length > 0 && <Command text={fixCommand({ text: "Remove them.", commands })} />}
+      {problem !== undefined && <p class="bad">{`It may have left more. ${problem}`}</p>}
+      {lasting.length > 0 && <p class="f">{`This scenario can leave ${lasting.join(', ')}.`}</p>}
+    </>
+  )
+}
+
+const Result = ({ run, call }: Readonly<{ run: ScenarioRun; call: Call }>): JSX.Element => {
+  const { id, name, lines } = run
+  const isOffline = connection.value !== 'live'
+  const { state, problem } =
+    isActive(run) && isOffline
+      ? ({ state: 'interrupted', problem: 'The instance stopped answering during the run.' } as const)
+      : run
+  const report = lastReport.value?.id === id ? lastReport.value.report : LOADING
+  const verdict = state === 'interrupted' || state === 'not run' ? state : valueOf(report)?.verdict
   const box = useRef<HTMLElement>(null)
   // Scroll to the run, because its start button may be far down the list.
   useEffect(() => {
     box.current?.scrollIntoView({ block: 'nearest' })
-  }, [name])
+  }, [id])
   return (
-    <section class="card pane" aria-label={name} aria-live="polite" ref={box}>
+    <section class="card pane scenario-run" aria-label={name} aria-live="polite" ref={box}>
       <div class="row">
         <h2>{name}</h2>
-        {report === undefined ? (
-          <span class="f">{problem === undefined ? 'running …' : 'not run'}</span>
+        {verdict === undefined ? (
+          <span class="f">{`${state} …`}</span>
         ) : (
-          <span class={`dot ${TONES[report.verdict]}`}>{report.verdict}</span>
+          <span class={`dot ${TONES[verdict]}`}>{verdict}</span>
         )}
       </div>
+      <div class="bar">
+        {state === 'running' && (
+          <button type="button" onClick={() => void onClicked(call('stopScenario', { id }))}>
+            Stop
+          </button>
+        )}
+        {state === 'finished' &&
+          (['html', 'json'] as const).map((format) => (
+            <button key={format} type="button" disabled={isOffline} onClick={() => void onClicked(saveReport(call, run, format))}>
+              {`Save report as ${format.toUpperCase()}`}
+            </button>
+          ))}
+      </div>
       {problem !== undefined && <p class="bad lines">{problem}</p>}
-      {report && <Found report={report} />}
+      {verdict !== undefined && run.footprint !== undefined && !run.isFresh && <Left run={run} />}
+      {state === 'finished' && (
+        <Loaded state={report} name="the report">
+          {(value) => <Found report={value} />}
+        </Loaded>
+      )}
       {lines.length > 0 && <pre tabIndex={0}>{lines.join('\n')}</pre>}
     </section>
   )
@@ -134,7 +191,7 @@ const Topic = ({
             <button
               type="button"
               disabled={isBusy || !isLive.value}
-              onClick={() => void runScenario(call, name)}
+              onClick={() => void onClicked(call('runScenario', { name }))}
               aria-label={`Run ${name}`}
             >
               Run
@@ -148,16 +205,17 @@ const Topic = ({
 /** Runs scenarios and shows their reports on how an application is affected by faults. */
 export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => void listScenarios(call), [connection.value])
-  const run = lastRun.value
-  const isBusy = run !== undefined && isRunning(run)
+  useEffect(() => watchRun(call), [call])
+  const run = valueOf(lastRun.value)?.run
+  const isBusy = isActive(run) || connection.value !== 'live'
   return (
     <>
       <Head
         title="Scenarios"
-        command={scenarioCommand(run?.name, valueOf(scenarios.value)?.find(({ name }) => name === run?.name)?.isFresh)}
+        command={scenarioCommand(run?.name, run?.isFresh)}
       >
         Programs sign while something breaks, and a report says what they saw. A scenario disturbs this instance, unless
-        it has a cluster of its own. To use a temporary instance, run its command with --fresh.
+        it needs a cluster of its own. The run continues when you close this page.
       </Head>
       <div class="split">
         <div>
@@ -172,7 +230,10 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           </Loaded>
         </div>
         <div class="panes result">
-          {run && <Result run={run} />}
+          {clickProblem.value !== undefined && <p class="notice" role="alert">{clickProblem.value}</p>}
+          <Loaded state={lastRun.value} name="the last run">
+            {() => run && <Result run={run} call={call} />}
+          </Loaded>
           <SmallCluster call={call} />
         </div>
       </div>

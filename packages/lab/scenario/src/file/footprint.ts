@@ -102,10 +102,14 @@ export const lastingEffectsOf = (scenario: Scenario): ReadonlyArray<string> => {
   return [...new Set([...ofFaults, ...ofActions, ...(assertsAlarms(scenario) ? ['a later time of the Region'] : [])])]
 }
 
+/** The users that the setup and the steps create. */
+export const createdUsersOf = (scenario: Scenario): ReadonlyArray<string> =>
+  allActionsOf(scenario).flatMap((action) => (action.do === 'create-user' ? action.user : []))
+
 /** Gives the users that a scenario creates names that are not `taken`: `bob` becomes `bob_2`. */
 export const withFreeUserNames = (scenario: Scenario, taken: ReadonlyArray<string>): Scenario => {
   const { setup, timeline = [], assertions = [] } = scenario
-  const own = allActionsOf(scenario).flatMap((action) => (action.do === 'create-user' ? action.user : []))
+  const own = createdUsersOf(scenario)
   if (!own.some((name) => taken.includes(name))) return scenario
   const free = (name: string): string => {
     let unused = name

@@ -3,14 +3,14 @@ import { cpus, release, type } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote, packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
-import type { AsyncResult, Problem } from '@hsmlab/operator-api'
+import type { AsyncResult, Problem, RunFootprint } from '@hsmlab/operator-api'
 import { assertsAlarms } from '../file/alarms.ts'
 import { crossCheck } from '../file/cross-check.ts'
 import { hasRandomStep } from '../file/expand-random.ts'
 import { type Command, commandText } from '../file/own-programs.ts'
 import type { Recipe } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { needsFresh, runsCommands, testsOwnProgram } from '../file/uses.ts'
+import { runsCommands, testsOwnProgram } from '../file/uses.ts'
 import { forOwnDeployment, withCommand } from '../file/with-command.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -77,6 +77,7 @@ export type RunIo = Readonly<{
   /** Prints a line of progress or a warning. */
   log: (text: string) => void
   confirm: Visit['confirm']
+  onBegin?: ((footprint: RunFootprint) => void) | undefined
   progressOf: (scenario: Scenario) => Progress
   parseUpArguments: ParseUpArguments
   search: SearchPort
@@ -130,7 +131,8 @@ const onInstance = async (
       observeIncident: (stage) => io.search.observeIncident(stage, reached.address),
       fixOfCall: io.search.fixOfCall,
       isFresh: options.fresh === true,
-      isGuest,
+      cleansUp: isGuest || (options.isFromConsole && options.fresh !== true),
+      onBegin: io.onBegin,
       environment: { ...environmentOf(options), ...(leftOut && { without: leftOut }) },
       variables: { ...reached.variables, ...options.startingState?.variables },
       pin: `${cryptoUser.username}:${cryptoUser.password}`,
@@ -210,10 +212,8 @@ export const runOpened = async (
   signal: AbortSignal,
 ): AsyncResult<Report> => {
   const scenario = withCommandLineOptions(opened, asked)
-  // The console has no way to add --fresh.
-  const isApart = asked.isFromConsole && needsFresh(scenario) !== undefined
   const seed = asked.seed ?? (hasRandomStep(scenario) ? randomInt(1, NEW_SEED_MAX) : 1)
-  const options = { ...asked, seed, fresh: isApart || (asked.fresh ?? runsCommands(scenario)) }
+  const options = { ...asked, seed, fresh: asked.fresh ?? runsCommands(scenario) }
   const why = whyNotRun(opened, scenario, options)
   if (why !== undefined) return notRun(why)
   if (scenario.incident?.needs === 'server' && asked.recipe !== undefined && scenario.program === undefined) {

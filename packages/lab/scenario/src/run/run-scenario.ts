@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/base'
-import type { AsyncResult, InstanceStatus, Problem, Recording } from '@hsmlab/operator-api'
+import type { AsyncResult, InstanceStatus, Problem, Recording, RunFootprint } from '@hsmlab/operator-api'
 import { LENIENCIES } from '@hsmlab/ports'
 import { commands as commandsOf } from '../command/commands.ts'
 import { secretsIn } from '../file/secrets.ts'
@@ -11,6 +11,7 @@ import { countsHits } from '../evaluate/hits.ts'
 import { untriedBy } from '../evaluate/untried.ts'
 import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
+import { createdUsersOf } from '../file/footprint.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { actionsOf, hasBackgroundLoad, isOwnClient, runsCommands, usesAlias } from '../file/uses.ts'
 import { OK, recorder } from '../load/samples.ts'
@@ -50,8 +51,10 @@ export type RunOptions = Readonly<{
   fixOfCall: SearchPort['fixOfCall']
   /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
-  /** Whether the instance is permanent. The run then removes what its clients have created. */
-  isGuest: boolean
+  /** Whether the run removes what its clients have created, because somebody goes on using the instance. */
+  cleansUp: boolean
+  /** Called before the run creates a key or a user, or injects a fault. */
+  onBegin?: ((footprint: RunFootprint) => void) | undefined
   environment: Readonly<Record<string, string>>
   /** The complete environment of the scenario's commands. */
   variables: NodeJS.ProcessEnv
@@ -185,10 +188,13 @@ const runPhases = async (
   onEnd(async (hasFailed) => {
     watchEnd.abort()
     await stopAll()
-    const prefixes = (scenario.load ?? []).map(({ name }) => `${prefix}-${name}.`)
-    const lines = options.isGuest ? await cleanUp(instance, target, prefixes, hasFailed) : []
+    // The keys of a shipped scenario's steps are of no use after an interruption.
+    const prefixes =
+      signal.aborted && options.isShipped ? [`${prefix}-`] : (scenario.load ?? []).map(({ name }) => `${prefix}-${name}.`)
+    const lines = options.cleansUp ? await cleanUp(instance, target, prefixes, hasFailed) : []
     for (const text of lines) onEvent({ at: clock.now(), kind: 'action', text })
   })
+  options.onBegin?.({ keyPrefix: `${prefix}-`, users: createdUsersOf(scenario) })
   phase('setup')
   const created = await runSetup(scenario, actor, commands)
   if (E.isLeft(created)) return created

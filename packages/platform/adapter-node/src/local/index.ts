@@ -53,7 +53,7 @@ export { type PidFileHeld, type PidFileUnavailable, takePidFile } from './pid-fi
 export { isRunning, runningChildrenOf, withDescendants } from '../system/running-process.ts'
 export { type InstancePaths, instancePaths, runMarkerName } from './instance-paths.ts'
 export { readRunMarker } from './read-run-marker.ts'
-export { readServiceKeys, type ServiceKeysFailure } from './service-keys-file.ts'
+export { readOptionalRecord, readServiceKeys, type ServiceKeysFailure } from './service-keys-file.ts'
 export { keepCustomerCas } from './keep-customer-cas.ts'
 export { fileSystemSpace } from '../system/file-system-space.ts'
 export { measureOpenFiles, trackFileShortage, watchOpenFiles } from '../system/open-files.ts'

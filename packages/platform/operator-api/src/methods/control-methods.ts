@@ -18,6 +18,7 @@ import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from '../faults/fault-params.ts'
 import { PROFILE_METHODS } from './profile-methods.ts'
 import { RESET_RECORD_METHODS } from '../instance/reset-record.ts'
+import { SCENARIO_METHODS } from './scenario-methods.ts'
 import { SUITE_METHODS } from './suite-methods.ts'
 import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
 import { REFUSAL_METHODS } from '../calls/refusals.ts'
@@ -206,27 +207,7 @@ export const CONTROL_METHODS = {
     ),
   },
 
-  /** The built-in scenarios. `duration` is in milliseconds. `isFresh`: the scenario runs on its own new instance. */
-  scenarios: {
-    params: Nothing,
-    result: t.strict({
-      scenarios: t.readonlyArray(
-        t.intersection([
-          t.strict({ name: t.string, description: t.string }),
-          optional({ topic: t.string, duration: t.number, isFresh: t.boolean, lasting: t.readonlyArray(t.string) }),
-        ]),
-      ),
-    }),
-  },
-  /**
-   * Runs a built-in scenario on this instance, and streams one line per event. `report` is the output of `hsmlab chaos run --json-report`.
-   * If the client disconnects, the scenario heals its faults and stops.
-   */
-  runScenario: {
-    params: t.strict({ name: t.string }),
-    event: t.strict({ text: t.string }),
-    result: t.strict({ report: t.unknown }),
-  },
+  ...SCENARIO_METHODS,
   /** Runs `cloudhsm-cli` as a crypto user, and returns the private key's reference, or the signature in base64. */
   runKeyTask: { params: KeyTaskParams, result: t.strict({ value: t.string }) },
 
