@@ -24,7 +24,8 @@ const openScenarios = async (browser: Browser, url: string, width = 1280) => {
 const paneOf = (page: Page, name = NAME) => page.getByRole('region', { name, exact: true })
 const shows = (page: Page, text: string | RegExp, name = NAME): Promise<void> =>
   paneOf(page, name).getByText(text, { exact: true }).first().waitFor()
-const start = (page: Page, name = NAME): Promise<void> => page.getByRole('button', { name: `Run ${name}`, exact: true }).click()
+const start = (page: Page, name = NAME): Promise<void> =>
+  page.getByRole('button', { name: `Run ${name}`, exact: true }).click()
 
 const keyCountOf = async (instance: Pick<Instance, 'asked'>): Promise<number> => {
   const { hsms } = await instance.asked<{ hsms: Array<{ keys: unknown[] }> }>('replay')
@@ -43,8 +44,11 @@ const assertReadable = async (t: ExecutionContext, page: Page): Promise<void> =>
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 900 })
     t.false(await isTooWide(page))
-    t.true(await page.evaluate("[...document.querySelectorAll('.scenario-run')].every((box) => box.scrollWidth <= box.clientWidth)"))
-    if (process.env['SHOTS']) await page.screenshot({ path: `${process.env['SHOTS']}/${t.title.slice(0, 12).replaceAll(' ', '_')}-${width}.png` }) // SHOT
+    t.true(
+      await page.evaluate(
+        "[...document.querySelectorAll('.scenario-run')].every((box) => box.scrollWidth <= box.clientWidth)",
+      ),
+    )
   }
 }
 
@@ -85,7 +89,10 @@ for (const [mode, args] of Object.entries(MODES)) {
     await shows(page, 'interrupted')
     await shows(page, /It may have left keys with labels that start with two-of-three-azs-/)
     t.not(children.length, 0)
-    await until(async () => children.filter((pid) => isRunning(pid)), (left) => left.length === 0)
+    await until(
+      async () => children.filter((pid) => isRunning(pid)),
+      (left) => left.length === 0,
+    )
 
     const again = await up(t, instance, ...args)
     const { page: next } = await openScenarios(browser, again.ready.console)

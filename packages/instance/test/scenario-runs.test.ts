@@ -3,7 +3,13 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Leftovers, LocalError, ScenarioRun } from '@hsmlab/operator-api'
 import { KEYS_LISTED_MAX, leftoversIn } from '../src/operator/scenario-leftovers.ts'
-import { LEFTOVERS_MILLIS, LINES_MAX, type RunListener, scenarioRuns, STOP_MILLIS_MAX } from '../src/operator/scenario-runs.ts'
+import {
+  LEFTOVERS_MILLIS,
+  LINES_MAX,
+  type RunListener,
+  scenarioRuns,
+  STOP_MILLIS_MAX,
+} from '../src/operator/scenario-runs.ts'
 import { refusedWith, right } from './support/results.ts'
 
 const FOOTPRINT = { keyPrefix: 'here-1-', users: ['bob'] }
@@ -26,7 +32,8 @@ const open = (disk: Disk = {}) => {
       },
     },
     newId: () => `run-${launched.length}`,
-    list: async () => E.right({ scenarios: ['here', 'apart'].map((name) => ({ name, description: '', isFresh: name === 'apart' })) }),
+    list: async () =>
+      E.right({ scenarios: ['here', 'apart'].map((name) => ({ name, description: '', isFresh: name === 'apart' })) }),
     launch: (_name, isFresh, listener) => {
       const { promise: ended, resolve } = Promise.withResolvers<E.Either<LocalError, unknown>>()
       const signals: string[] = []
@@ -72,7 +79,10 @@ test('only one listed scenario runs at a time', async (t) => {
   t.like(await Promise.all([ask('here'), ask('apart')]), [{ right: {} }, refusedWith('ScenarioRunning')])
   await launched[0]?.end()
   right(await ask('apart'))
-  t.deepEqual(launched.map(({ isFresh }) => isFresh), [false, true])
+  t.deepEqual(
+    launched.map(({ isFresh }) => isFresh),
+    [false, true],
+  )
 })
 
 test('a run does not start unless its record is stored', async (t) => {
@@ -100,7 +110,10 @@ test('a scenario that cannot use the instance gets a temporary one, once', async
   t.like(await current(), { state: 'running', isFresh: true, lines })
   await launched[1]?.end(UNSUITABLE)
   t.like(await current(), { state: 'not run', problem: UNSUITABLE.message })
-  t.deepEqual(launched.map(({ isFresh }) => isFresh), [false, true])
+  t.deepEqual(
+    launched.map(({ isFresh }) => isFresh),
+    [false, true],
+  )
 })
 
 test('a run that fails after its first change is interrupted, and is not repeated', async (t) => {
@@ -154,7 +167,10 @@ for (const how of ['is killed', 'stops'] as const) {
 }
 
 test('a reset interrupts a run, unless the run has its own instance', async (t) => {
-  for (const [name, state] of [['here', 'interrupted'], ['apart', 'running']] as const) {
+  for (const [name, state] of [
+    ['here', 'interrupted'],
+    ['apart', 'running'],
+  ] as const) {
     const { start, interruptByReset, current } = open()
     await start(name)
     interruptByReset()
@@ -166,16 +182,28 @@ const replayed = (keys: ReadonlyArray<readonly [string, string]>, broken: Readon
   clusters: [{ hsms: [{ hsmId: 'a' }, { hsmId: 'b' }] }],
   hsms: ['a', 'b', 'deleted'].map((hsmId) => ({
     hsmId,
-    keys: (hsmId === 'deleted' ? [['0x9', 'here-1-old']] : keys).map(([keyReference, label]) => ({ keyReference, label })),
+    keys: (hsmId === 'deleted' ? [['0x9', 'here-1-old']] : keys).map(([keyReference, label]) => ({
+      keyReference,
+      label,
+    })),
     users: ['bob', 'bobby'].map((username) => ({ username, role: 'crypto-user' })),
   })),
   broken,
 })
 
 test("leftovers are the run's own keys and users on HSMs that still exist", (t) => {
-  const { commands, ...found } = leftoversIn(replayed([['0x1', 'here-1-a'], ['0x2', 'here-12-a']]), FOOTPRINT)
+  const { commands, ...found } = leftoversIn(
+    replayed([
+      ['0x1', 'here-1-a'],
+      ['0x2', 'here-12-a'],
+    ]),
+    FOOTPRINT,
+  )
   t.deepEqual(found, { keyCount: 1, users: ['bob'] })
-  t.regex(commands.join('\n'), /^for key in 0x1; do .* key delete .*\n.* user delete --username bob --role crypto-user$/)
+  t.regex(
+    commands.join('\n'),
+    /^for key in 0x1; do .* key delete .*\n.* user delete --username bob --role crypto-user$/,
+  )
   const many = Array.from({ length: KEYS_LISTED_MAX + 1 }, (_, i) => [`0x${i}`, 'here-1-a'] as const)
   t.is(leftoversIn(replayed(many), FOOTPRINT).commands[0]?.match(/0x/g)?.length, KEYS_LISTED_MAX)
 })

@@ -56,10 +56,11 @@ export type OperatorDeps = StatusDeps &
     writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   }>
 
-const noScenariosHere = async () => E.left({
-  code: 'NotPossibleHere',
-  message: 'This instance runs in containers. Start scenarios on the host: hsmlab chaos run NAME --docker',
-})
+const noScenariosHere = async () =>
+  E.left({
+    code: 'NotPossibleHere',
+    message: 'This instance runs in containers. Start scenarios on the host: hsmlab chaos run NAME --docker',
+  })
 
 const NO_SCENARIOS: LocalHandlers<ScenarioMethods> = {
   scenarios: noScenariosHere,

@@ -24,7 +24,7 @@ export type RunProcess = Readonly<{ ended: CallResult<unknown>; stop: () => void
 export type ScenarioRunsDeps = Readonly<{
   clock: Pick<Clock, 'after' | 'monotonicMillis'>
   newId: () => string
-  list: Handlers['scenarios']
+  list: () => ReturnType<Handlers['scenarios']>
   launch: (name: string, isFresh: boolean, listener: RunListener) => RunProcess
   load: () => CallResult<ScenarioRun | undefined>
   store: (run: ScenarioRun) => CallResult<unknown>
@@ -113,7 +113,7 @@ export const scenarioRuns = (deps: ScenarioRunsDeps): ScenarioRuns => {
   }
 
   const start = async (name: string): CallResult<Record<string, never>> => {
-    const listed = await deps.list({})
+    const listed = await deps.list()
     if (E.isLeft(listed)) return listed
     const scenario = listed.right.scenarios.find((each) => each.name === name)
     if (scenario === undefined)

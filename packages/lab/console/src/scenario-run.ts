@@ -46,7 +46,9 @@ export const watchRun = (call: Call): (() => void) =>
     const known = lastReport.peek()
     if (run?.state === 'finished' && (known?.id !== run.id || known.report._tag !== 'loaded')) {
       const text = await readReport(call, run.id, 'json')
-      const report = E.isRight(text) ? loadable(parseJson(text.right) as Report) : afterFailure(LOADING, text.left.message)
+      const report = E.isRight(text)
+        ? loadable(parseJson(text.right) as Report)
+        : afterFailure(LOADING, text.left.message)
       lastReport.value = { id: run.id, report }
     }
     return POLL_MILLIS

@@ -139,7 +139,13 @@ const usesIn = ({ event }: Fact<KmsEvent>): ReadonlyArray<Action> =>
 const onKms = ({ event }: Fact<KmsEvent>): ActionDetail | undefined => {
   switch (event.type) {
     case 'KeyCreated':
-      return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description, origin: event.origin, storeId: event.backing?.storeId }
+      return {
+        _tag: 'KmsKeyMade',
+        arn: event.arn,
+        description: event.description,
+        origin: event.origin,
+        storeId: event.backing?.storeId,
+      }
     case 'KeyEnabled':
       return { _tag: 'KmsKeyEnabled', arn: event.arn }
     case 'KeyDeletionScheduled':

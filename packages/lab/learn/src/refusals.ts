@@ -5,7 +5,13 @@ import type { Action } from './action.ts'
 type Call = LocalClient<ControlMethods>['call']
 
 /** The fields of a CloudTrail record that exercises need. */
-type CallRecord = Readonly<{ eventName: string; eventTime: string; errorCode?: string; userAgent: string; userIdentity?: Readonly<{ invokedBy?: string }> }>
+type CallRecord = Readonly<{
+  eventName: string
+  eventTime: string
+  errorCode?: string
+  userAgent: string
+  userIdentity?: Readonly<{ invokedBy?: string }>
+}>
 
 /** CloudTrail timestamps have a resolution of one second. */
 const SECOND_MICROS = 1_000_000
@@ -30,7 +36,9 @@ const actionsInCall = (line: string): ReadonlyArray<Action> => {
 /** Keeps only the newest decryption with each key, so that a program that reads many objects does not displace the refusals. */
 const withoutRepeats = (newestFirst: ReadonlyArray<Action>): ReadonlyArray<Action> => {
   const seen = new Set<string>()
-  return newestFirst.filter(({ what }) => what._tag !== 'DataKeyDecrypted' || (!seen.has(what.arn) && seen.add(what.arn)))
+  return newestFirst.filter(
+    ({ what }) => what._tag !== 'DataKeyDecrypted' || (!seen.has(what.arn) && seen.add(what.arn)),
+  )
 }
 
 /**

@@ -9,7 +9,8 @@ for (const { name, steps } of EXERCISES) {
     test(`${name}: "${title}" is completed by its actions, and by no near miss`, (t) => {
       const [done = [], misses = {}] = cases[index] ?? []
       const earlier = cases.slice(0, index).flatMap(([actions]) => actions)
-      const ticksAfter = (actions: ReadonlyArray<Logged>): number => notesOf(name, inTurn(...earlier, ...actions)).length
+      const ticksAfter = (actions: ReadonlyArray<Logged>): number =>
+        notesOf(name, inTurn(...earlier, ...actions)).length
       t.is(ticksAfter(done), index + 1)
       t.not(Object.keys(misses).length, 0, 'the step needs a near miss in support/steps.ts')
       for (const [miss, actions] of Object.entries(misses)) t.is(ticksAfter(actions), index, miss)

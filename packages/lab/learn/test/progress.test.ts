@@ -1,6 +1,29 @@
 import test from 'ava'
 import { type Action, type ActionDetail, EXERCISES, inOrder } from '../src/index.ts'
-import { A, asked, B, backupTaken, began, cluster, deleted, ended, copied, inTurn, killed, kmsKey, made, notesOf, pair, SECOND, signed, started, steady, user, disconnected, used } from './support/actions.ts'
+import {
+  A,
+  asked,
+  B,
+  backupTaken,
+  began,
+  cluster,
+  deleted,
+  ended,
+  copied,
+  inTurn,
+  killed,
+  kmsKey,
+  made,
+  notesOf,
+  pair,
+  SECOND,
+  signed,
+  started,
+  steady,
+  user,
+  disconnected,
+  used,
+} from './support/actions.ts'
 
 test('a continuously signing program completes the step that waits for a signature after a zone loss', (t) => {
   const until = (seconds: number): Action => ({
@@ -24,12 +47,7 @@ test('a key created before or after the zone outage does not count', (t) => {
 })
 
 test('starting over with another key is not blocked by the first attempt', (t) => {
-  const again = inTurn(
-    [A, pair(1, 'contract-11')],
-    [B, copied(1)],
-    [A, deleted(1)],
-    [A, pair(2, 'contract-22')],
-  )
+  const again = inTurn([A, pair(1, 'contract-11')], [B, copied(1)], [A, deleted(1)], [A, pair(2, 'contract-22')])
   const rest = inTurn([B, copied(2)], signed(2, 'contract-22'), deleted(2), deleted(102)).map((action) => ({
     ...action,
     atMicros: action.atMicros + 10 * SECOND,

@@ -105,7 +105,7 @@ const Left = ({ run: { footprint, leftovers, lasting } }: Readonly<{ run: Scenar
             ? `It has left ${left.join(', ')}. To remove them:`
             : problem === undefined && 'None of its keys and users is left.'}
       </p>
-      {commands.length > 0 && <Command text={fixCommand({ text: "Remove them.", commands })} />}
+      {commands.length > 0 && <Command text={fixCommand({ text: 'Remove them.', commands })} />}
       {problem !== undefined && <p class="bad">{`It may have left more. ${problem}`}</p>}
       {lasting.length > 0 && <p class="f">{`This scenario can leave ${lasting.join(', ')}.`}</p>}
     </>
@@ -144,7 +144,12 @@ const Result = ({ run, call }: Readonly<{ run: ScenarioRun; call: Call }>): JSX.
         )}
         {state === 'finished' &&
           (['html', 'json'] as const).map((format) => (
-            <button key={format} type="button" disabled={isOffline} onClick={() => void onClicked(saveReport(call, run, format))}>
+            <button
+              key={format}
+              type="button"
+              disabled={isOffline}
+              onClick={() => void onClicked(saveReport(call, run, format))}
+            >
               {`Save report as ${format.toUpperCase()}`}
             </button>
           ))}
@@ -210,10 +215,7 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const isBusy = isActive(run) || connection.value !== 'live'
   return (
     <>
-      <Head
-        title="Scenarios"
-        command={scenarioCommand(run?.name, run?.isFresh)}
-      >
+      <Head title="Scenarios" command={scenarioCommand(run?.name, run?.isFresh)}>
         Programs sign while something breaks, and a report says what they saw. A scenario disturbs this instance, unless
         it needs a cluster of its own. The run continues when you close this page.
       </Head>
@@ -230,7 +232,11 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           </Loaded>
         </div>
         <div class="panes result">
-          {clickProblem.value !== undefined && <p class="notice" role="alert">{clickProblem.value}</p>}
+          {clickProblem.value !== undefined && (
+            <p class="notice" role="alert">
+              {clickProblem.value}
+            </p>
+          )}
           <Loaded state={lastRun.value} name="the last run">
             {() => run && <Result run={run} call={call} />}
           </Loaded>

@@ -47,8 +47,14 @@ export const fromHsm1ToHsm2m = ([firstZone, secondZone]: HomeZones): Exercise =>
         const changed = onCluster(action, 'TypeChanged', first)
         if (changed === undefined) return undefined
         // A rollback ends with the same event.
-        const cause = latest(past, ['TypeChangeStarted', 'TypeRollbackStarted'], ({ clusterId }) => clusterId === changed.clusterId)
-        return cause?._tag === 'TypeChangeStarted' && cause.hsmType === 'hsm2m.medium' ? 'All HSMs are hsm2m.medium.' : undefined
+        const cause = latest(
+          past,
+          ['TypeChangeStarted', 'TypeRollbackStarted'],
+          ({ clusterId }) => clusterId === changed.clusterId,
+        )
+        return cause?._tag === 'TypeChangeStarted' && cause.hsmType === 'hsm2m.medium'
+          ? 'All HSMs are hsm2m.medium.'
+          : undefined
       },
     },
   ],

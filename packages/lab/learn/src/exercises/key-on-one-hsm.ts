@@ -15,7 +15,11 @@ export const keyOnOneHsm = ([firstZone, ...others]: HomeZones): Exercise => ({
       text: `Only the HSM in ${firstZone} is left.`,
       command: others.map((zone) => `hsmlab chaos kill-az ${zone}`).join('\n'),
       done: (action, { faults }) =>
-        (whatOf(action, 'FaultBegan') ?? whatOf(action, 'FaultEnded')) && areKilled(faults, ...others) && !areKilled(faults, firstZone) ? `kill-az ${others.join(' and ')}` : undefined,
+        (whatOf(action, 'FaultBegan') ?? whatOf(action, 'FaultEnded')) &&
+        areKilled(faults, ...others) &&
+        !areKilled(faults, firstZone)
+          ? `kill-az ${others.join(' and ')}`
+          : undefined,
     },
     {
       title: 'Make a key all the same',

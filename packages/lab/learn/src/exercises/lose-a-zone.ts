@@ -62,7 +62,9 @@ done`,
       command: `hsmlab chaos heal ${zone}`,
       done: (action, { faults }) => {
         const ended = whatOf(action, 'FaultEnded')
-        return ended !== undefined && areKilled([ended.fault], zone) && !areKilled(faults, zone) ? ended.text : undefined
+        return ended !== undefined && areKilled([ended.fault], zone) && !areKilled(faults, zone)
+          ? ended.text
+          : undefined
       },
     },
     {

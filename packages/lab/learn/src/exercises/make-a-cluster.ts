@@ -39,7 +39,9 @@ export const makeACluster = ([firstZone, secondZone]: HomeZones): Exercise => ({
       command: `${AS_ADMIN} user create --username alice --role crypto-user --password password2`,
       done: (action, { past, ticked: [first] }) => {
         const username = cryptoUserCreated(action, 'alice')
-        return username && placeOf(past, action.log)?.clusterId === whatOf(first, 'ClusterStarted')?.clusterId ? username : undefined
+        return username && placeOf(past, action.log)?.clusterId === whatOf(first, 'ClusterStarted')?.clusterId
+          ? username
+          : undefined
       },
     },
     {
@@ -48,7 +50,9 @@ export const makeACluster = ([firstZone, secondZone]: HomeZones): Exercise => ({
       command: createHsm(secondZone, 1),
       done: (action, { past, ticked: [first, firstHsm] }) => {
         const hsmId = onCluster(action, 'HsmCreated', first)?.hsmId
-        return hsmId && placeOf(past, hsmId)?.zone !== placeOf(past, whatOf(firstHsm, 'HsmCreated')?.hsmId)?.zone ? hsmId : undefined
+        return hsmId && placeOf(past, hsmId)?.zone !== placeOf(past, whatOf(firstHsm, 'HsmCreated')?.hsmId)?.zone
+          ? hsmId
+          : undefined
       },
     },
   ],

@@ -59,7 +59,9 @@ ${AWS} s3 cp diary.txt s3://$bucket/diary.txt --sse aws:kms --sse-kms-key-id $ke
       text: 'S3 asks KMS to decrypt the data key.',
       command: `${AWS} s3 cp s3://$bucket/diary.txt -`,
       done: (action, { ticked: [first] }) =>
-        whatOf(action, 'DataKeyDecrypted')?.arn === whatOf(first, 'KmsKeyMade')?.arn ? 'KMS has decrypted the data key.' : undefined,
+        whatOf(action, 'DataKeyDecrypted')?.arn === whatOf(first, 'KmsKeyMade')?.arn
+          ? 'KMS has decrypted the data key.'
+          : undefined,
     },
   ],
 }

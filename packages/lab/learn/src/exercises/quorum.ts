@@ -27,7 +27,8 @@ const isAdmin = (past: ReadonlyArray<Action>, name: string): boolean => {
 }
 
 const hasKey = (past: ReadonlyArray<Action>, name: string): boolean =>
-  latest(past, ['QuorumKeyRegistered', 'UserDeleted'], ({ username }) => username === name)?._tag === 'QuorumKeyRegistered'
+  latest(past, ['QuorumKeyRegistered', 'UserDeleted'], ({ username }) => username === name)?._tag ===
+  'QuorumKeyRegistered'
 
 export const quorum: Exercise = {
   name: 'quorum',
@@ -92,7 +93,9 @@ for name in anna ben; do (
       done: (action, { past }) => {
         const username = cryptoUserCreated(action, 'carol')
         // With a quorum value of 1, an admin needs no token.
-        return username && latest(past, ['QuorumValueSet'], ({ service }) => service === 'user')?.value !== 1 ? username : undefined
+        return username && latest(past, ['QuorumValueSet'], ({ service }) => service === 'user')?.value !== 1
+          ? username
+          : undefined
       },
     },
   ],

@@ -21,7 +21,9 @@ ${AS_ADMIN} user create --username $auditor --role crypto-user --password passwo
       look: 'hsmlab audit show | tail -n 20',
       done: (action, { ticked: [first] }) => {
         const refused = whatOf(action, 'LoginRefused')
-        return refused?.role === 'crypto-user' && refused.username === whatOf(first, 'UserCreated')?.username ? refused.username : undefined
+        return refused?.role === 'crypto-user' && refused.username === whatOf(first, 'UserCreated')?.username
+          ? refused.username
+          : undefined
       },
     },
     {

@@ -62,7 +62,9 @@ clone=$(${AWS} cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS --s
   --subnet-ids $(${AWS} ec2 describe-subnets --query 'Subnets[].SubnetId' --output text) --query Cluster.ClusterId --output text)`,
       done: (action, { past, ticked: [first] }) => {
         const started = clusterStarted(action, 'learn-restored')
-        return started?.backupId !== undefined && holdsKey(past, started.backupId, first) ? `${started.clusterId} from ${started.backupId}` : undefined
+        return started?.backupId !== undefined && holdsKey(past, started.backupId, first)
+          ? `${started.clusterId} from ${started.backupId}`
+          : undefined
       },
     },
     {

@@ -44,7 +44,9 @@ ${AS_USER} key delete --filter attr.label=\${name:?}`,
       done: (action, { past, ticked: [pair] }) => {
         const [deleted, created] = [whatOf(action, 'KeyDeleted'), whatOf(pair, 'KeyMade')]
         const handles = [created?.handle, created?.publicHandle]
-        return deleted !== undefined && handles.every((handle) => isDeleted(past, handle)) ? 'Both keys are gone.' : undefined
+        return deleted !== undefined && handles.every((handle) => isDeleted(past, handle))
+          ? 'Both keys are gone.'
+          : undefined
       },
     },
   ],

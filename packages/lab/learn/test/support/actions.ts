@@ -2,7 +2,11 @@ import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import type { Fault } from '@hsmlab/operator-api'
 import { type Action, type ActionDetail, EXERCISES, progressOf } from '../../src/index.ts'
 
-export const [A, B, C] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as unknown as readonly [HsmId, HsmId, HsmId]
+export const [A, B, C] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as unknown as readonly [
+  HsmId,
+  HsmId,
+  HsmId,
+]
 export const SECOND = 1_000_000
 
 /** An action, with the HSM whose log has it. */
@@ -22,10 +26,20 @@ export const notesOf = (name: string, actions: ReadonlyArray<Action>): ReadonlyA
 
 export const made = (handle: number, label: string): ActionDetail => ({ _tag: 'KeyMade', handle, label })
 /** The handle of the public key is 100 higher. */
-export const pair = (handle: number, label: string): ActionDetail => ({ _tag: 'KeyMade', handle, label, publicHandle: handle + 100 })
+export const pair = (handle: number, label: string): ActionDetail => ({
+  _tag: 'KeyMade',
+  handle,
+  label,
+  publicHandle: handle + 100,
+})
 export const copied = (handle: number): ActionDetail => ({ _tag: 'KeyCopied', handle, label: 'k' })
 export const deleted = (handle: number): ActionDetail => ({ _tag: 'KeyDeleted', handle })
-export const signed = (handle: number, label: string, lastMicros = Infinity): ActionDetail => ({ _tag: 'Signed', handle, label, lastMicros })
+export const signed = (handle: number, label: string, lastMicros = Infinity): ActionDetail => ({
+  _tag: 'Signed',
+  handle,
+  label,
+  lastMicros,
+})
 export const steady = signed(9, 'steady-1')
 
 export const killed = (zone: string): Fault => ({ fault: 'kill-az', zone: zone as AvailabilityZone })
@@ -36,12 +50,26 @@ export const ended = (zone: string, id = zone): ActionDetail => ({ _tag: 'FaultE
 export const user = (username: string, role = 'crypto-user'): ActionDetail => ({ _tag: 'UserCreated', username, role })
 
 export const cluster = { clusterId: 'cluster-1' }
-export const asked = (operation: string, ...ids: ReadonlyArray<string>): ActionDetail => ({ _tag: 'Asked', operation, ids, isOwn: false })
-export const started = (name: string | undefined, hsmType: string, backupId?: string, clusterId = cluster.clusterId): ReadonlyArray<ActionDetail> => [
+export const asked = (operation: string, ...ids: ReadonlyArray<string>): ActionDetail => ({
+  _tag: 'Asked',
+  operation,
+  ids,
+  isOwn: false,
+})
+export const started = (
+  name: string | undefined,
+  hsmType: string,
+  backupId?: string,
+  clusterId = cluster.clusterId,
+): ReadonlyArray<ActionDetail> => [
   asked('CreateCluster', clusterId),
   { _tag: 'ClusterStarted', clusterId, name, hsmType, backupId },
 ]
-export const backupTaken = (backupId = 'backup-1', clusterId = cluster.clusterId): ActionDetail => ({ _tag: 'BackupTaken', clusterId, backupId })
+export const backupTaken = (backupId = 'backup-1', clusterId = cluster.clusterId): ActionDetail => ({
+  _tag: 'BackupTaken',
+  clusterId,
+  backupId,
+})
 
 export const disconnected = (storeId: string): ReadonlyArray<ActionDetail> => [
   asked('DisconnectCustomKeyStore', storeId),
@@ -49,6 +77,10 @@ export const disconnected = (storeId: string): ReadonlyArray<ActionDetail> => [
 ]
 export const ARN = 'arn:1'
 export const kmsKey = (description: string, origin = 'AWS_CLOUDHSM', arn = ARN): ActionDetail => ({
-  _tag: 'KmsKeyMade', arn, description, origin, storeId: origin === 'AWS_CLOUDHSM' ? 'cks-1' : undefined,
+  _tag: 'KmsKeyMade',
+  arn,
+  description,
+  origin,
+  storeId: origin === 'AWS_CLOUDHSM' ? 'cks-1' : undefined,
 })
 export const used = (operation: string, arn = ARN): ActionDetail => ({ _tag: 'KmsKeyUsed', arn, operation })

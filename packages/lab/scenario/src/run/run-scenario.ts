@@ -190,7 +190,9 @@ const runPhases = async (
     await stopAll()
     // The keys of a shipped scenario's steps are of no use after an interruption.
     const prefixes =
-      signal.aborted && options.isShipped ? [`${prefix}-`] : (scenario.load ?? []).map(({ name }) => `${prefix}-${name}.`)
+      signal.aborted && options.isShipped
+        ? [`${prefix}-`]
+        : (scenario.load ?? []).map(({ name }) => `${prefix}-${name}.`)
     const lines = options.cleansUp ? await cleanUp(instance, target, prefixes, hasFailed) : []
     for (const text of lines) onEvent({ at: clock.now(), kind: 'action', text })
   })

@@ -10,6 +10,9 @@ test('no shipped scenario needs a program of the user, so the console can start 
   for (const { scenario } of opened.right) {
     t.false(testsOwnProgram(scenario), scenario.name)
     // The footprint of a run does not name the users of such a client.
-    t.false((scenario.load ?? []).some(({ kind }) => kind === 'create-users'), scenario.name)
+    t.false(
+      (scenario.load ?? []).some(({ kind }) => kind === 'create-users'),
+      scenario.name,
+    )
   }
 })
