@@ -118,6 +118,8 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
     const { clusterId = '' } = (await instance.status()).clusters[0] ?? {}
     const command = commands.keyTaskCommand({ task: 'generate', clusterId, label: "-it's $PATH" }, 'user1')
     await ends(t, `PASSWORD=password1\n${command}`, /"label": "-it's \$PATH"/)
+    const list = commands.keyTaskCommand({ task: 'list', clusterId, name: "-it's $PATH" }, 'user1')
+    await ends(t, `PASSWORD=password1\n${list}`, /"total_key_count": 1\b/)
   },
   prove: async (t) => {
     for (const name of [await makeKey(t, instance, 'proved'), await createKmsKey()]) {

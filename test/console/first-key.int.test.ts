@@ -20,7 +20,7 @@ test('a crypto user creates a key in the console and signs with it, and the sign
   t.notRegex(await page.locator('main').innerText(), /wrong-password/)
 
   await page.getByLabel('Password', { exact: true }).fill('password1')
-  await submit('Create key')
+  await submit('Create key again')
   await submit('Sign')
   const signature = await page.getByRole('status').locator('code').innerText()
   const verify =

@@ -11,7 +11,7 @@ import { AWS_CALL_METHODS } from './aws-call-methods.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { Fault, FAULT_MILLIS_MAX } from '../faults/faults.ts'
 import { HISTORY_METHODS } from './history-methods.ts'
-import { KeyTaskParams } from './key-task.ts'
+import { KeyTaskParams, KeyTaskResult } from './key-task.ts'
 import { HostLosses } from '../instance/watermarks.ts'
 import { HOST_METHODS } from './link-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
@@ -208,8 +208,8 @@ export const CONTROL_METHODS = {
   },
 
   ...SCENARIO_METHODS,
-  /** Runs `cloudhsm-cli` as a crypto user, and returns the private key's reference, or the signature in base64. */
-  runKeyTask: { params: KeyTaskParams, result: t.strict({ value: t.string }) },
+  /** Runs `cloudhsm-cli` as a crypto user, to generate a key pair, list keys or sign. */
+  runKeyTask: { params: KeyTaskParams, result: KeyTaskResult },
 
   ...HOST_METHODS,
   hostLosses: { params: Nothing, result: HostLosses },
