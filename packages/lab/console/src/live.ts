@@ -8,9 +8,10 @@ import {
   type LocalError,
   type RecordedFault,
 } from '@hsmlab/operator-api'
-import { type Call, TOKEN_REFUSED } from './operator/http-calls.ts'
+import { type Call, SILENCE_MILLIS, SILENT, TOKEN_REFUSED } from './operator/http-calls.ts'
 import { inTurns } from './in-turns.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from './loadable.ts'
+import { readClock, stoppedAt } from './time.ts'
 
 /** The latest status of the instance. */
 export const status = signal<InstanceStatus | undefined>(undefined)
@@ -47,8 +48,15 @@ const see = (seen: InstanceStatus): void => {
   batch(() => {
     status.value = seen
     connection.value = 'live'
+    stoppedAt.value = undefined
   })
 }
+
+const lose = ({ code }: LocalError): void =>
+  batch(() => {
+    connection.value = code === TOKEN_REFUSED ? 'refused' : 'lost'
+    stoppedAt.value ??= readClock() - (code === SILENT ? SILENCE_MILLIS * 1000 : 0)
+  })
 
 /** Streams the status. Returns `undefined` when the tab is hidden. */
 const watch = async (call: Call): Promise<LocalError | undefined> => {
@@ -74,7 +82,7 @@ const lookOnce = async (call: Call): Promise<LocalError | undefined> => {
 export const follow = async (call: Call): Promise<never> => {
   for (;;) {
     const failure = await (document.hidden ? lookOnce(call) : watch(call))
-    if (failure !== undefined) connection.value = failure.code === TOKEN_REFUSED ? 'refused' : 'lost'
+    if (failure !== undefined) lose(failure)
     await new Promise((resolve) => setTimeout(resolve, AGAIN_MILLIS))
   }
 }

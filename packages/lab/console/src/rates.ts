@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { type AwsProgram, binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/operator-api'
 import { callsOf, connection, isProxyUnchecked, status } from './live.ts'
-import { moment, readClock } from './time.ts'
+import { isFuture, moment, readClock, stoppedAt } from './time.ts'
 
 /** One second of an HSM's traffic. `medianMillis` is missing if there were no calls. */
 export type Second = Readonly<{ atMicros: number; calls: number; failed: number; medianMillis?: number }>
@@ -85,6 +85,14 @@ export const measureRates = (): void => {
   let before: ReadonlyMap<string, CallTotals> = new Map()
   let beforeMicros = readClock()
   let missingBefore = ''
+  stoppedAt.subscribe((endMicros) => {
+    if (endMicros === undefined) return
+    // The samples since the last response have compared a status with itself.
+    rates.value = new Map(
+      [...rates.peek()].map(([name, all]) => [name, all.filter((each) => each.atMicros <= endMicros)]),
+    )
+    before = new Map()
+  })
   setInterval(() => {
     const atMicros = readClock()
     const seconds = (atMicros - beforeMicros) / 1e6
@@ -111,7 +119,7 @@ export const measureRates = (): void => {
 
 /** The samples of an HSM or of programs, up to the selected time. */
 export const secondsOf = (name: string): ReadonlyArray<Second> =>
-  (rates.value.get(name) ?? []).filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
+  isFuture.value ? [] : (rates.value.get(name) ?? []).filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
 
 /** The last sample up to the selected time. `undefined` if this page was not measuring then. */
 export const newestOf = (name: string): Second | undefined => secondsOf(name).at(-1)

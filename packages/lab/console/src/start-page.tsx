@@ -1,4 +1,5 @@
 import { type ComponentChildren, render } from 'preact'
+import { disableActionsWhileOffline } from './disable-actions.ts'
 import type { Call } from './operator/http-calls.ts'
 import type { Ask } from './history/ask.ts'
 import { followEvents } from './history/events.ts'
@@ -19,6 +20,7 @@ export const startPage = (call: Call, ask: Ask, notice?: ComponentChildren): voi
   followEvents(ask)
   followLabels(ask)
   measureRates()
+  disableActionsWhileOffline()
   render(<Page call={call} ask={ask} notice={notice} />, document.body)
   void follow(call)
 }

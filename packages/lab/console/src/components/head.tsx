@@ -1,8 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { type CommandView } from '../commands.ts'
-import { moment } from '../time.ts'
-import { regionClock } from '../region-time.ts'
+import { isFuture, moment } from '../time.ts'
+import { regionClock, regionDateAndClock } from '../region-time.ts'
 import { Command } from './command.tsx'
+
+const momentText = (micros: number): string =>
+  isFuture.value ? `at ${regionDateAndClock(micros)}, in the future` : `at ${regionClock(micros)}`
 
 /** The header of a view: a one-sentence summary and the equivalent command. */
 export const Head = ({
@@ -19,7 +22,7 @@ export const Head = ({
   <div class={isOverview ? 'head overview' : 'head'}>
     <div>
       <h1>
-        {title} {moment.value !== undefined && <span class="moved">at {regionClock(moment.value)}</span>}
+        {title} {moment.value !== undefined && <span class="moved">{momentText(moment.value)}</span>}
       </h1>
       <p class="f">{children}</p>
     </div>

@@ -1,4 +1,5 @@
 import { LOGIN_PATH } from '@hsmlab/operator-api'
+import { SILENCE_MILLIS } from './http-calls.ts'
 
 const KEPT = 'hsmlab-token'
 
@@ -9,8 +10,9 @@ const hasLogin = (): boolean => (inAddress('token') ?? inAddress('code')) !== un
 
 /** Returns `undefined` if the code is refused or the server is unreachable. The page reports both at its first call. */
 const redeem = async (code: string): Promise<string | undefined> => {
-  const response = await fetch(LOGIN_PATH, { method: 'POST', body: code }).catch(() => undefined)
-  return response?.ok === true ? response.text() : undefined
+  const signal = AbortSignal.timeout(SILENCE_MILLIS)
+  const response = await fetch(LOGIN_PATH, { method: 'POST', body: code, signal }).catch(() => undefined)
+  return response?.ok === true ? response.text().catch(() => undefined) : undefined
 }
 
 /** Stores the token that the URL has, or that its code stands for. After a second click on a link, the token of the first one stays. */

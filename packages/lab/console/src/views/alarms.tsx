@@ -6,6 +6,7 @@ import type { Call } from '../operator/http-calls.ts'
 import { Chart } from '../components/chart.tsx'
 import { Head } from '../components/head.tsx'
 import { pastRegionMicros, viewedRegionMicros } from '../region-time.ts'
+import { hrefOf } from '../route.ts'
 import { now } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { Loaded } from '../components/loaded.tsx'
@@ -108,6 +109,12 @@ export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         {answer && summary}
         {past !== undefined && ' The list, rules and defects are those of now.'}
       </Head>
+      {answer?.alarms.length === 0 && (
+        <p class="notice">
+          There is no alarm yet. Create one with CloudWatch's PutMetricAlarm, for example on the metric HsmUnhealthy of
+          AWS/CloudHSM. Then break an HSM in <a href={hrefOf('region')}>Region</a>, and watch the alarm fire.
+        </p>
+      )}
       <SearchList
         items={rows}
         state={state}

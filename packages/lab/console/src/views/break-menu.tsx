@@ -13,6 +13,7 @@ import {
 } from '@hsmlab/operator-api'
 import { BREAKS, type Target } from '../breaks.ts'
 import { injectFault } from '../commands.ts'
+import { connection } from '../live.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Choice } from '../components/choice.tsx'
 
@@ -29,6 +30,14 @@ const looked = signal(0)
 const refused = signal('')
 /** A fault that waits for the user's consent. */
 const held = signal<Readonly<{ fault: Fault; losses: ReadonlyArray<Loss> }> | undefined>(undefined)
+/** The fault whose request is running. */
+const pending = signal<Fault | undefined>(undefined)
+
+const dropMessages = (): void => {
+  refused.value = ''
+  held.value = undefined
+}
+connection.subscribe(dropMessages)
 
 const MENU = 'break'
 
@@ -38,8 +47,7 @@ const GAP = 8
 /** Opens the menu for one HSM below its button, or above it if the window has no room. */
 export const openBreakMenu = (hsm: Target, button: Element): void => {
   target.value = hsm
-  refused.value = ''
-  held.value = undefined
+  dropMessages()
   const menu = document.getElementById(MENU)
   if (menu === null) return
   menu.showPopover()
@@ -62,7 +70,6 @@ const inject = async (call: Call, fault: Fault): Promise<void> => {
 }
 
 const injectUnlessHarmful = async (call: Call, fault: Fault): Promise<void> => {
-  held.value = undefined
   if (!endangersHsm(fault.fault)) return inject(call, fault)
   const shownFor = target.value
   const forecast = await call('faultLosses', { faults: [fault] })
@@ -76,6 +83,15 @@ const injectUnlessHarmful = async (call: Call, fault: Fault): Promise<void> => {
   }
 }
 
+/** Runs one request at a time. The forecast of losses and some faults take seconds. */
+const request = async (run: typeof inject, call: Call, fault: Fault): Promise<void> => {
+  if (pending.value !== undefined) return
+  dropMessages()
+  pending.value = fault
+  await run(call, fault)
+  pending.value = undefined
+}
+
 const Consent = ({ call }: Readonly<{ call: Call }>): JSX.Element | null => {
   if (held.value === undefined) return null
   const { fault, losses } = held.value
@@ -85,7 +101,7 @@ const Consent = ({ call }: Readonly<{ call: Call }>): JSX.Element | null => {
       {lossLines(losses).map((line) => (
         <p key={line}>{line}</p>
       ))}
-      <button type="button" class="bad" onClick={() => void inject(call, fault)}>
+      <button type="button" class="bad" onClick={() => void request(inject, call, fault)}>
         Continue
       </button>{' '}
       <button type="button" onClick={() => (held.value = undefined)}>
@@ -115,9 +131,10 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             type="button"
             class={fault.fault === 'tamper' ? 'bad' : ''}
             autofocus={i === 0}
+            disabled={pending.value !== undefined && pending.value.fault !== fault.fault}
             onMouseEnter={() => (looked.value = i)}
             onFocus={() => (looked.value = i)}
-            onClick={() => void injectUnlessHarmful(call, fault)}
+            onClick={() => void request(injectUnlessHarmful, call, fault)}
           >
             {text}
             <small>{effect}</small>
@@ -125,8 +142,9 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         ))}
       </div>
       <p class="m f">{chosen && injectFault(chosen.fault, seconds.value)}</p>
+      {pending.value && <p role="status">{`Working on ${faultArguments(pending.value)} …`}</p>}
       <Consent call={call} />
-      {refused.value !== '' && (
+      {refused.value !== '' && connection.value === 'live' && (
         <p class="bad lines" role="alert">
           {refused.value}
         </p>

@@ -4,7 +4,7 @@ import { faultExplanation } from '../explanations.ts'
 import { heal } from '../heal.ts'
 import { Line } from '../components/why.tsx'
 import { endText, faultsInView } from '../faults-in-view.ts'
-import { isLive } from '../time.ts'
+import { isFuture, isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { faultHistory } from '../live.ts'
 
@@ -23,7 +23,7 @@ export const Faults = ({ call }: Readonly<{ call: Call }>): JSX.Element => (
           <code>{each.text}</code>
           <Line text={faultExplanation(each.fault)} />
           <div class="row">
-            <small class="purpose">{endText(each)}</small>
+            <small class="purpose">{isFuture.value ? 'active at present' : endText(each)}</small>
             {isLive.value && (
               <button type="button" onClick={() => void heal(call, [each])} aria-label={`Heal ${each.text}`}>
                 Heal

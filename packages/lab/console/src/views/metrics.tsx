@@ -10,6 +10,7 @@ import type { Call } from '../operator/http-calls.ts'
 import { Chart, type Line, type Mark } from '../components/chart.tsx'
 import { Choice } from '../components/choice.tsx'
 import { Head } from '../components/head.tsx'
+import { Loaded } from '../components/loaded.tsx'
 import { atMachineTime, atRegionTime } from '../region-time.ts'
 import { selectedCluster } from '../selected-cluster.ts'
 import { range, showSpan, spanMicros } from '../time-range.ts'
@@ -97,7 +98,7 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { from, to } = range.value
   const clusterId = selectedCluster.value
   const { times, ...periods } = periodsBetween(from, to, atRegionTime)
-  const { answer, problem } = useAnswer(
+  const { answer, state } = useAnswer(
     `${spanMicros.value} ${clusterId}`,
     async (until) => {
       const result = await call('charts', { queries: queriesFor(clusterId), ...periods }, undefined, until)
@@ -111,8 +112,6 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <>
       <Head title="Metrics" command={METRICS}>
         {answer && `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured.`}
-        {problem !== undefined && <span class="lines">{`The charts cannot be read. ${problem}`}</span>}
-        {answer === undefined && problem === undefined && 'Reading the history …'}
       </Head>
       <div class="bar">
         <Choice
@@ -126,6 +125,9 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           OK again at a green one. A click goes to that moment.
         </small>
       </div>
+      <Loaded state={state} name="the charts">
+        {() => undefined}
+      </Loaded>
       <div class="charts">
         {answer &&
           CHARTS.map((chart) => {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { affectedText, effectsOf, historyAt } from '@hsmlab/operator-api'
 import { Causes } from '../components/causes.tsx'
 import { outage, outages, unobserved } from '../live.ts'
-import { moment } from '../time.ts'
+import { isFuture, moment } from '../time.ts'
 
 /** The operator's record of an earlier moment. */
 const PastOutage = ({ atMicros }: Readonly<{ atMicros: number }>): JSX.Element | undefined => {
@@ -20,6 +20,7 @@ const PastOutage = ({ atMicros }: Readonly<{ atMicros: number }>): JSX.Element |
 
 /** The details that the summary leaves out. An outage from an injected fault needs none: the list of faults has its cause and its fix. */
 export const Outage = (): JSX.Element | undefined => {
+  if (isFuture.value) return undefined
   if (moment.value !== undefined) return <PastOutage atMicros={moment.value} />
   if (outage.value === undefined) return undefined
   const causes = outage.value.causes.filter(({ faultId }) => faultId === undefined)

@@ -33,13 +33,14 @@ import { ViewMenu } from './view-menu.tsx'
 
 const PROBLEMS = {
   connecting: 'Connecting …',
-  lost: `hsmlab does not answer. This page reconnects when it runs again: ${UP}`,
+  lost: `hsmlab does not answer. This page reconnects when it runs again: ${UP}\nIf its port has changed, open the address that this command prints: ${PRINT_ADDRESS}`,
   refused: `This browser has no token of this hsmlab, and a link with a code works only once. Open the address that this command prints: ${PRINT_ADDRESS}`,
 } as const
 
 /** The current health, shown in all views. Screen readers announce changes. */
 const Health = (): JSX.Element | undefined => {
-  if (connection.value !== 'live' || status.value === undefined) return undefined
+  if (status.value === undefined) return undefined
+  if (connection.value !== 'live') return <span class="dot low">no connection</span>
   const { diagnosis, clusters, controllerAway } = status.value
   const health = healthOf(
     diagnosis,
@@ -71,7 +72,7 @@ export const Page = ({
     <main class={connection.value === 'live' ? '' : 'stale'} aria-busy={isBehind.value}>
       {notice}
       {connection.value !== 'live' && (
-        <p class="notice lines" role="alert">
+        <p class="notice lines offline" role="alert">
           {PROBLEMS[connection.value]}
         </p>
       )}

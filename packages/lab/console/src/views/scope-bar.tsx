@@ -6,7 +6,8 @@ import { valueOf } from '../loadable.ts'
 import { atRegionTime } from '../region-time.ts'
 import { clusterInRoute, type View, view } from '../route.ts'
 import { clusterIds, hasSeveralClusters, selectedCluster } from '../selected-cluster.ts'
-import { moment } from '../time.ts'
+import { span } from '../time-text.ts'
+import { futureMicros, moment } from '../time.ts'
 
 /** The views that the cluster selector limits. */
 const OF_CLUSTERS: ReadonlySet<View> = new Set([
@@ -50,10 +51,17 @@ const misdatedNotes = (): ReadonlyArray<string> => {
     .map(({ why }) => why)
 }
 
-/** The cluster selector and the notice of a moved or changed clock. Renders nothing if neither applies. */
+const futureNotes = (ahead: number | undefined): ReadonlyArray<string> =>
+  ahead === undefined ? [] : [`This moment lies ${span(ahead)} in the future. The logs end at the present.`]
+
+/** The cluster selector, and the notes on the clock and the selected time. Renders nothing if neither applies. */
 export const ScopeBar = (): JSX.Element | undefined => {
   const hasSelector = hasSeveralClusters.value && OF_CLUSTERS.has(view.value)
-  const note = [...clockNotes(timeMoves.value.at(-1) ?? {}), ...misdatedNotes()].join(' ')
+  const note = [
+    ...futureNotes(futureMicros.value),
+    ...clockNotes(timeMoves.value.at(-1) ?? {}),
+    ...misdatedNotes(),
+  ].join(' ')
   if (!hasSelector && note === '') return undefined
   return (
     <div class="bar scope">

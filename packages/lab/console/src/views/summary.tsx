@@ -6,7 +6,7 @@ import { answeringText, causesText, mayHoldUpCalls } from '../diagnosis-texts.ts
 import { connection, isProxyUnchecked, outage, status } from '../live.ts'
 import { type DrawnCluster, clustersInView } from '../clusters-in-view.ts'
 import { programSeconds } from '../programs-in-view.ts'
-import { isLive } from '../time.ts'
+import { isFuture, isLive } from '../time.ts'
 import { historyProblem } from '../history/past.ts'
 import { isMeasured } from '../rates.ts'
 
@@ -81,6 +81,7 @@ const Effects = ({ diagnosis }: Readonly<{ diagnosis: Diagnosis }>): JSX.Element
 /** The state of the Region in a few sentences. An outage comes first, and its effect on programs gets a second line. */
 export const Summary = (): JSX.Element => {
   const clusters = clustersInView.value
+  if (isFuture.value) return <>This is the last state in the logs. Return to Live to inject a fault.</>
   if (!isLive.value) {
     if (clusters === undefined)
       return (

@@ -4,11 +4,11 @@ import type { Ask } from '../history/ask.ts'
 import { marks } from '../history/events.ts'
 import { isReading, reading, timeMoves } from '../history/past.ts'
 import { disruptionLines } from '../disruption-lines.ts'
-import { faults, outages, unobserved } from '../live.ts'
+import { connection, faults, outages, unobserved } from '../live.ts'
 import { failureTimes } from '../rates.ts'
 import { beginMicros, centre, isZoomed, range, zoom } from '../time-range.ts'
 import { clock, date, dateAndClock, span, timeZone } from '../time-text.ts'
-import { isLive, moment, now, viewedMicros } from '../time.ts'
+import { isFuture, isLive, moment, now, viewedMicros } from '../time.ts'
 import type { Mark } from '../texts.ts'
 import { atRegionTime, viewedRegionMicros } from '../region-time.ts'
 
@@ -95,6 +95,13 @@ const Icon = ({ path }: Readonly<{ path: string }>): JSX.Element => (
   </svg>
 )
 
+/** The relation of the selected time to the present. */
+const relation = computed(() => {
+  if (isFuture.value) return 'in the future'
+  if (connection.value !== 'live') return 'not live'
+  return isLive.value ? 'live' : `${span(atRegionTime(now.value) - viewedRegionMicros.value)} ago`
+})
+
 const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
   <div class="controls">
     <button type="button" onClick={() => step(ask, false)} aria-label="Event before">
@@ -107,11 +114,11 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
       <Icon path="M11 3h2v10h-2zM3 3v10l7-5z" />
     </button>
     <span class="clock">
-      {timeMoves.value.length > 0 && <span class="moved opt">{date(viewedRegionMicros.value)} </span>}
+      {(timeMoves.value.length > 0 || isFuture.value) && (
+        <span class="moved opt">{date(viewedRegionMicros.value)} </span>
+      )}
       <b>{clock(viewedRegionMicros.value)}</b> <small class="f opt">{timeZone(viewedRegionMicros.value)}</small>{' '}
-      <span class={isLive.value ? 'f opt' : 'moved opt'}>
-        {isLive.value ? 'live' : `${span(atRegionTime(now.value) - viewedRegionMicros.value)} ago`}
-      </span>
+      <span class={isLive.value ? 'f opt' : 'moved opt'}>{relation.value}</span>
     </span>
     <button type="button" onClick={() => zoom('in')} aria-label="Zoom in">
       +
@@ -133,7 +140,7 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
         ))}
       </select>
     )}
-    {isReading.value && (
+    {isReading.value && connection.value === 'live' && (
       <span class="f reading" role="progressbar" aria-label="Reading the past" aria-valuenow={readPercent.value}>
         {`reading the past: ${readPercent.value} %`}
       </span>
@@ -152,7 +159,7 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
         <i class="mark refused" /> refused or failed
       </span>
     </span>
-    <button type="button" aria-pressed={isLive.value} onClick={() => go(undefined)}>
+    <button type="button" aria-pressed={relation.value === 'live'} onClick={() => go(undefined)}>
       Live
     </button>
   </div>
@@ -272,7 +279,7 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           max={STOPS}
           value={Math.round(fractionOf(at) * STOPS)}
           aria-label="Moment"
-          aria-valuetext={isLive.value ? 'live' : dateAndClock(viewedRegionMicros.value)}
+          aria-valuetext={isLive.value ? relation.value : dateAndClock(viewedRegionMicros.value)}
           onKeyDown={moveByKey}
           onChange={({ currentTarget: { valueAsNumber } }) => {
             // Releasing the slider at either end scrolls the bar.
