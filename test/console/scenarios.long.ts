@@ -5,7 +5,7 @@ import { runningChildrenOf, isRunning } from '@hsmlab/adapter-node/local'
 import { type Instance, startInstance, up } from '../support/instance.ts'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
 import { run } from '../support/run.ts'
-import { hasTools, toolOf } from '../support/tools.ts'
+import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
@@ -15,8 +15,14 @@ const MODES = { 'in one process': [], 'over NATS': ['--nats', 'local'] } as cons
 /** Its load lasts 12 seconds, with two zones down for a part of that time. */
 const NAME = 'two-of-three-azs'
 
-const openScenarios = async (browser: Browser, url: string, width = 1280) => {
-  const opened = await openPage(browser, url, { width })
+const usesNats = (t: ExecutionContext): boolean => {
+  const binary = requireTool(t, 'nats-server')
+  if (binary !== undefined) process.env['HSMLAB_NATS_SERVER'] = binary
+  return binary !== undefined
+}
+
+const openScenarios = async (browser: Browser, url: string) => {
+  const opened = await openPage(browser, url, { width: 1280 })
   await openView(opened.page, 'Scenarios')
   return opened
 }
@@ -55,7 +61,7 @@ const assertReadable = async (t: ExecutionContext, page: Page): Promise<void> =>
 for (const [mode, args] of Object.entries(MODES)) {
   test.serial(`a run survives a reload, is stopped from another tab, and its report is saved, ${mode}`, async (t) => {
     const browser = await browserFor(t)
-    if (browser === undefined || (args.length > 0 && !hasTools(t, 'nats-server'))) return
+    if (browser === undefined || (args.length > 0 && !usesNats(t))) return
     const instance = await startInstance(t, { permanent: true, args })
     const { page, errors } = await openScenarios(browser, instance.ready.console)
     const { page: other } = await openScenarios(browser, instance.ready.console)
@@ -78,7 +84,7 @@ for (const [mode, args] of Object.entries(MODES)) {
 
   test.serial(`the death of the instance interrupts a run, whose keys can then be removed, ${mode}`, async (t) => {
     const browser = await browserFor(t)
-    if (browser === undefined || !hasTools(t, 'bash') || (args.length > 0 && !hasTools(t, 'nats-server'))) return
+    if (browser === undefined || !hasTools(t, 'bash') || (args.length > 0 && !usesNats(t))) return
     const instance = await startInstance(t, { permanent: true, args })
     const { page } = await openScenarios(browser, instance.ready.console)
     await start(page)

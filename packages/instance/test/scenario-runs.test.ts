@@ -12,7 +12,7 @@ import {
 } from '../src/operator/scenario-runs.ts'
 import { refusedWith, right } from './support/results.ts'
 
-const FOOTPRINT = { keyPrefix: 'here-1-', users: ['bob'] }
+const FOOTPRINT = { keyPrefix: 'here-1-', users: ['bob'], effects: [] }
 const NOTHING: Leftovers = { keyCount: 0, users: [], commands: [] }
 const UNSUITABLE = { code: 'ScenarioNotRun', message: 'here needs 3 HSMs.\nAdd --fresh.' }
 const NO_EVENTS = { emit: async () => true, onGone: () => undefined }

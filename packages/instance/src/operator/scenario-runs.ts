@@ -123,8 +123,8 @@ export const scenarioRuns = (deps: ScenarioRunsDeps): ScenarioRuns => {
     if (run !== undefined && isActive(run))
       return E.left({ code: 'ScenarioRunning', message: `${run.name} is still running. Stop it, or wait for its end.` })
     await finished
-    const { isFresh = false, lasting = [] } = scenario
-    const next: ScenarioRun = { id: deps.newId(), name, isFresh, state: 'running', lines: [], lasting }
+    const { isFresh = false } = scenario
+    const next: ScenarioRun = { id: deps.newId(), name, isFresh, state: 'running', lines: [] }
     const stored = await writes(() => deps.store(next))
     if (E.isLeft(stored)) return stored
     if (isClosed) return E.left({ code: 'Interrupted', message: 'hsmlab is stopping.' })

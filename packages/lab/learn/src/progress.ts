@@ -93,7 +93,7 @@ export const cryptoUserCreated = (action: Action, name: string, hasSuffix = fals
 /** The signatures, if their key has the label of the step's command. */
 export const signedWith = (action: Action, label: string): WhatOf<'Signed'> | undefined => {
   const signed = whatOf(action, 'Signed')
-  return isNamed(signed?.label, label) ? signed : undefined
+  return signed?.label === label || isNamed(signed?.label, label) ? signed : undefined
 }
 
 /** The new cluster, if it has the `Name` tag from the step's command. */

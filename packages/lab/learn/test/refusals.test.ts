@@ -9,7 +9,7 @@ const BY_S3 = { userIdentity: { invokedBy: 's3.amazonaws.com' } }
 const actionsOf = async (...records: ReadonlyArray<object>) => {
   const base = { eventName: 'Decrypt', eventTime: '2026-01-01T00:00:00Z', userAgent: 'aws-cli', resources: [{ ARN }] }
   const calls = records.map((record) => JSON.stringify({ ...base, ...record }))
-  const read = refusalReader((async () => E.right({ calls })) as Parameters<typeof refusalReader>[0])
+  const read = refusalReader(async () => E.right({ calls }))
   return (await read()).map(({ what }) => what)
 }
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { countText } from '@hsmlab/base'
-import type { ScenarioRun } from '@hsmlab/operator-api'
+import type { Leftovers, RunFootprint, ScenarioRun } from '@hsmlab/operator-api'
 import { rulesOffText } from '@hsmlab/ports'
 import type { Report } from '@hsmlab/scenario'
 import { fixCommand, scenarioCommand } from '../commands.ts'
@@ -88,26 +88,26 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
 )
 
 /** The keys, users and other effects that a run has left on this instance. */
-const Left = ({ run: { footprint, leftovers, lasting } }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
-  const { keyCount = 0, users = [], commands = [], problem } = leftovers ?? {}
-  const keys = `labels that start with ${footprint?.keyPrefix}`
-  const left = [
-    ...(keyCount > 0 ? [`${countText(keyCount, 'key')} with ${keys}`] : []),
-    ...users.map((username) => `the user ${username}`),
-  ]
+const Left = ({
+  footprint,
+  leftovers,
+}: Readonly<{ footprint: RunFootprint; leftovers: Leftovers | undefined }>): JSX.Element => {
+  const { keyCount, users, commands = [], problem } = leftovers ?? { users: footprint.users }
+  const isOffline = connection.value !== 'live'
+  const keys = `${keyCount === undefined ? 'keys' : countText(keyCount, 'key')} with labels that start with ${footprint.keyPrefix}`
+  const left = [...(keyCount === 0 ? [] : [keys]), ...users.map((name) => `the user ${name}`)].join(', ')
   return (
     <>
       <p>
-        Its faults end with it.{' '}
-        {leftovers === undefined
-          ? `It may have left ${[`keys with ${keys}`, ...(footprint?.users ?? []).map((name) => `the user ${name}`)].join(', ')}.`
-          : left.length > 0
-            ? `It has left ${left.join(', ')}. To remove them:`
-            : problem === undefined && 'None of its keys and users is left.'}
+        {isOffline ? 'Its faults end with the instance. ' : 'Its faults have ended. '}
+        {left === ''
+          ? problem === undefined && 'None of its keys and users is left.'
+          : `It ${leftovers ? 'has' : 'may have'} left ${left}.`}
+        {footprint.effects.length > 0 && ` It may have caused ${footprint.effects.join(', ')}.`}
+        {commands.length > 0 && ' To remove its keys and users:'}
       </p>
-      {commands.length > 0 && <Command text={fixCommand({ text: 'Remove them.', commands })} />}
+      {commands.length > 0 && <Command text={fixCommand({ text: '', commands })} />}
       {problem !== undefined && <p class="bad">{`It may have left more. ${problem}`}</p>}
-      {lasting.length > 0 && <p class="f">{`This scenario can leave ${lasting.join(', ')}.`}</p>}
     </>
   )
 }
@@ -155,7 +155,9 @@ const Result = ({ run, call }: Readonly<{ run: ScenarioRun; call: Call }>): JSX.
           ))}
       </div>
       {problem !== undefined && <p class="bad lines">{problem}</p>}
-      {verdict !== undefined && run.footprint !== undefined && !run.isFresh && <Left run={run} />}
+      {verdict !== undefined && run.footprint !== undefined && !run.isFresh && (
+        <Left footprint={run.footprint} leftovers={run.leftovers} />
+      )}
       {state === 'finished' && (
         <Loaded state={report} name="the report">
           {(value) => <Found report={value} />}
@@ -217,7 +219,7 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <>
       <Head title="Scenarios" command={scenarioCommand(run?.name, run?.isFresh)}>
         Programs sign while something breaks, and a report says what they saw. A scenario disturbs this instance, unless
-        it needs a cluster of its own. The run continues when you close this page.
+        it needs a cluster of its own.
       </Head>
       <div class="split">
         <div>

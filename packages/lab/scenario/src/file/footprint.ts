@@ -1,4 +1,4 @@
-import { endangersHsm, type FaultName, PUBLISHED_LOGINS } from '@hsmlab/operator-api'
+import { endangersHsm, type FaultName, PUBLISHED_LOGINS, type RunFootprint } from '@hsmlab/operator-api'
 import { assertsAlarms } from './alarms.ts'
 import type { LoadKind, Scenario } from './scenario.ts'
 import type { Action, ActionName } from './steps.ts'
@@ -84,8 +84,7 @@ const lastingOfFault = (name: FaultName): ReadonlyArray<string> => {
 }
 
 /** What a scenario can leave on a permanent instance, apart from records. Its random steps must be expanded. */
-export const lastingEffectsOf = (scenario: Scenario): ReadonlyArray<string> => {
-  const actions = allActionsOf(scenario)
+export const lastingEffectsOf = (scenario: Scenario, actions = allActionsOf(scenario)): ReadonlyArray<string> => {
   const deleted = actions.flatMap((action) => (action.do === 'delete-key' ? action.key : []))
   const ofActions = actions
     .filter((action) => action.do !== 'create-key' || !deleted.includes(action.key))
@@ -103,8 +102,17 @@ export const lastingEffectsOf = (scenario: Scenario): ReadonlyArray<string> => {
 }
 
 /** The users that the setup and the steps create. */
-export const createdUsersOf = (scenario: Scenario): ReadonlyArray<string> =>
+const createdUsersOf = (scenario: Scenario): ReadonlyArray<string> =>
   allActionsOf(scenario).flatMap((action) => (action.do === 'create-user' ? action.user : []))
+
+/** The keys and users that a run may leave on the HSMs, and its other lasting effects. */
+export const footprintOf = (scenario: Scenario, keyPrefix: string): RunFootprint => {
+  const users = createdUsersOf(scenario)
+  const others = allActionsOf(scenario).filter((action) =>
+    action.do === 'create-key' ? action.type === 'kms' : !('user' in action && users.includes(action.user)),
+  )
+  return { keyPrefix, users, effects: lastingEffectsOf(scenario, others) }
+}
 
 /** Gives the users that a scenario creates names that are not `taken`: `bob` becomes `bob_2`. */
 export const withFreeUserNames = (scenario: Scenario, taken: ReadonlyArray<string>): Scenario => {

@@ -11,7 +11,7 @@ import { countsHits } from '../evaluate/hits.ts'
 import { untriedBy } from '../evaluate/untried.ts'
 import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
-import { createdUsersOf } from '../file/footprint.ts'
+import { footprintOf } from '../file/footprint.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { actionsOf, hasBackgroundLoad, isOwnClient, runsCommands, usesAlias } from '../file/uses.ts'
 import { OK, recorder } from '../load/samples.ts'
@@ -196,7 +196,7 @@ const runPhases = async (
     const lines = options.cleansUp ? await cleanUp(instance, target, prefixes, hasFailed) : []
     for (const text of lines) onEvent({ at: clock.now(), kind: 'action', text })
   })
-  options.onBegin?.({ keyPrefix: `${prefix}-`, users: createdUsersOf(scenario) })
+  options.onBegin?.(footprintOf(scenario, `${prefix}-`))
   phase('setup')
   const created = await runSetup(scenario, actor, commands)
   if (E.isLeft(created)) return created

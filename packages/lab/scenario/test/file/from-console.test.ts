@@ -1,7 +1,8 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { footprintOf } from '../../src/file/footprint.ts'
 import { testsOwnProgram } from '../../src/file/uses.ts'
-import { openShippedScenarios } from '../../src/run/open-scenario.ts'
+import { openScenario, openShippedScenarios } from '../../src/run/open-scenario.ts'
 
 test('no shipped scenario needs a program of the user, so the console can start each of them', async (t) => {
   const opened = await openShippedScenarios()
@@ -15,4 +16,11 @@ test('no shipped scenario needs a program of the user, so the console can start 
       scenario.name,
     )
   }
+})
+
+test('the effects in a footprint omit the keys and users that it names', async (t) => {
+  const [users, tamper] = [await openScenario('user-while-away'), await openScenario('tamper')]
+  if (E.isLeft(users) || E.isLeft(tamper)) return t.fail()
+  t.deepEqual(footprintOf(users.right.scenario, 'a-'), { keyPrefix: 'a-', users: ['bob'], effects: [] })
+  t.deepEqual(footprintOf(tamper.right.scenario, 'a-').effects, ['a replaced HSM', "a possible gap in that HSM's log"])
 })

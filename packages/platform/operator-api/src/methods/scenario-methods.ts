@@ -5,8 +5,8 @@ import { optional } from '../status/instance-status.ts'
 const Nothing = t.strict({})
 const Texts = t.readonlyArray(t.string)
 
-/** The names by which a run's keys and users can be found. The run announces them before its first change. */
-export const RunFootprint = t.strict({ keyPrefix: t.string, users: Texts })
+/** The names by which a run's keys and users can be found, and its other possible `effects`. The run announces them before its first change. */
+export const RunFootprint = t.strict({ keyPrefix: t.string, users: Texts, effects: Texts })
 export type RunFootprint = t.TypeOf<typeof RunFootprint>
 
 /** The keys and users of a run that are still on an HSM. `commands` remove them. With `problem`, there may be more. */
@@ -14,9 +14,8 @@ const Leftovers = struct({ keyCount: t.number, users: Texts, commands: Texts }, 
 export type Leftovers = t.TypeOf<typeof Leftovers>
 
 /**
- * A run that `runScenario` has started. `isFresh`: it has a temporary instance. `lines`: its latest output. `lasting`: its other
- * possible effects on this instance. Only a `finished` run has a report. An `interrupted` run has ended early without a report, and a
- * run that is `not run` has changed nothing. `problem` says why.
+ * A run that `runScenario` has started. `isFresh`: it has a temporary instance. `lines`: its latest output. Only a `finished` run has
+ * a report. An `interrupted` run has ended early without one, and a run that is `not run` has changed nothing. `problem` says why.
  */
 export const ScenarioRun = struct(
   {
@@ -25,7 +24,6 @@ export const ScenarioRun = struct(
     isFresh: t.boolean,
     state: oneOf('running', 'stopping', 'finished', 'interrupted', 'not run'),
     lines: Texts,
-    lasting: Texts,
   },
   { problem: t.string, footprint: RunFootprint, leftovers: Leftovers },
 )
