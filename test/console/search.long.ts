@@ -3,8 +3,10 @@ import type { Page } from 'playwright-core'
 import type { History, KeyHistory } from '@hsmlab/audit'
 import { connect } from '@hsmlab/node-client'
 import { callJson } from '../cloudtrail/calls.ts'
-import { ADMIN, type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { ADMIN, bin, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { makeKey } from '../support/make-key.ts'
+import { startOverNats } from '../support/nats.ts'
+import { run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
@@ -46,14 +48,12 @@ const liveIn = async (instance: Instance): Promise<void> => {
   for (let i = 0; i < 2500; i += 1) await kms('Encrypt', { KeyId: 'alias/hsmlab', Plaintext: 'eA==' })
 }
 
-for (const [mode, args] of [
-  ['in one process', []],
-  ['over NATS', ['--nats', 'local']],
-] as const) {
+for (const mode of ['in one process', 'over NATS']) {
   test.serial(`searches and filters cover the whole history, and stay in the URL, ${mode}`, async (t) => {
     const browser = await browserFor(t)
     if (browser === undefined) return
-    const instance = await startInstance(t, { permanent: true, args: [...args] })
+    const instance = await (mode === 'over NATS' ? startOverNats(t) : startInstance(t))
+    if (instance === undefined) return
     await liveIn(instance)
     const { page, errors } = await openPage(browser, instance.ready.console, {
       width: 1280,
@@ -68,7 +68,7 @@ for (const [mode, args] of [
     await button('All 148').waitFor()
     await search('')
     await enter(page, 'User', 'bob')
-    await button('All 5').waitFor()
+    await button('All 6').waitFor()
     t.regex(
       (await rowsOf(page, 'Actions').allInnerTexts()).join('\n'),
       /bob\s+deleted[^]*bob\s+exported[^]*bob\s+generated[^]*bob\s+generated[^]*admin\s+created/,
@@ -149,7 +149,7 @@ for (const [mode, args] of [
 
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto(new URL('#audit?user=bob', page.url()).href)
-    await button('All 5').waitFor()
+    await button('All 6').waitFor()
     t.deepEqual([await isTooWide(page), errors], [false, []])
   })
 }
@@ -204,7 +204,8 @@ test.serial('a restore under an open page leaves no warning about its clone', as
     const [, log] = /"streamLog".*"(hsm-\w+)"/.exec(route.request().postData() ?? '') ?? []
     return log === undefined || known.has(log) ? route.continue() : route.abort()
   })
-  const restored = await instance.hsmlab('backup', 'restore', backupId, '--key', 'lost')
+  const env = { ...instance.env, CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
+  const restored = await run(process.execPath, [bin('hsmlab'), 'backup', 'restore', backupId, '--key', 'lost'], { env })
   t.is(restored.status, 0, restored.text)
   await rowsOf(page, 'Keys').locator('s', { hasText: 'lost' }).waitFor({ state: 'detached' })
   await page.getByText('The history may be outdated').waitFor({ state: 'detached' })
