@@ -12,7 +12,7 @@ const SIGNING_METHODS = {
   'rsa-pss-sha256': 'rsa-pkcs-pss --hash-function sha256 --mgf mgf1-sha256 --salt-length 32',
   ed25519: 'ed25519',
   ed25519ph: 'ed25519ph --data-type raw --hash-function sha512',
-  'ml-dsa': 'ml-dsa --data-type raw',
+  'ml-dsa': 'ml-dsa --data-type raw --hash-function shake256',
 } as const
 const SigningMethod = t.keyof(SIGNING_METHODS)
 
