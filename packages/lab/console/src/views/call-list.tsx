@@ -94,9 +94,9 @@ export const CallList = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             </td>
             <td class="opt cut">{each.key}</td>
             <td class="opt cut m">{hsmsText(each)}</td>
-            <td class={`cut answer ${each.failed ? 'bad' : ''}`}>
+            <td class="cut answer">
               {each.struck === true && <b class="purpose">fault </b>}
-              {each.result}
+              <span class={each.failed ? 'no' : ''}>{each.result}</span>
             </td>
           </>
         )}
