@@ -7,7 +7,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { countText } from '@hsmlab/base'
+import { awsCommand, countText } from '@hsmlab/base'
 import { handleText } from '@hsmlab/domain'
 import { type Cluster, hasContent, hsmsOf, lineageOf, restorableFrom } from '@hsmlab/domain/cluster'
 import { type KeyRecord, sharedWith } from '@hsmlab/domain/hsm'
@@ -59,8 +59,7 @@ const onHsms = (clusters: ReadonlyArray<Cluster>, material: Material): ReadonlyA
     }
   })
 
-const LEFT_OVER =
-  "The key may be in the deleted backups of a restore's clone, which can still be recovered. See: aws cloudhsmv2 describe-backups"
+const LEFT_OVER = `The key may be in the deleted backups of a restore's clone, which can still be recovered. See: ${awsCommand('cloudhsmv2 describe-backups')}`
 
 type Stored = Pick<Custody, 'clusters' | 'backups' | 'unknown'>
 
