@@ -198,9 +198,9 @@ test.serial('the console signs with every kind of key, also with a shared one', 
   t.true(verify(null, data, edwards, await sign('edwards', 'ed25519')))
   // Node cannot verify Ed25519ph.
   await writeFile(instance.file('signature'), await sign('edwards', 'ed25519ph'))
-  await writeFile(instance.file('data'), data)
+  await writeFile(instance.file('message'), data)
   const check =
-    'pkeyutl -verify -pubin -inkey edwards.pem -rawin -in data -sigfile signature -pkeyopt instance:Ed25519ph'
+    'pkeyutl -verify -pubin -inkey edwards.pem -rawin -in message -sigfile signature -pkeyopt instance:Ed25519ph'
   t.is((await run(toolOf(t, 'openssl'), check.split(' '), { cwd: instance.folder })).status, 0)
 
   await page.getByLabel('Label of the new key').fill('rsa')
