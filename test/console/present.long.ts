@@ -1,10 +1,9 @@
 import { constants, createPublicKey, verify } from 'node:crypto'
-import { readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { setTimeout as after } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import type { Page } from 'playwright-core'
 import { ADMIN, type CliLogin, dataOf, type Home, startInstance, up, USER1 } from '../support/instance.ts'
-import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
@@ -168,7 +167,7 @@ for (const [mode, args] of Object.entries({ 'in one process': [], 'over NATS': [
 
 test.serial('the console signs with every kind of key, also with a shared one', async (t) => {
   const opened = await open(t, ['--mode', 'NON_FIPS'])
-  if (opened === undefined || !hasTools(t, 'openssl')) return
+  if (opened === undefined) return
   const { instance, page, errors } = opened
   await cli(instance, ADMIN, 'user create --username bob --role crypto-user --password password2')
   const shared = await generatePair(instance, 'of-bob', 'ec --curve secp384r1', BOB)
@@ -196,12 +195,10 @@ test.serial('the console signs with every kind of key, also with a shared one', 
   )
   t.true(verify(null, data, createPublicKey(lattice), await sign('lattice')))
   t.true(verify(null, data, edwards, await sign('edwards', 'ed25519')))
-  // Node cannot verify Ed25519ph.
-  await writeFile(instance.file('signature'), await sign('edwards', 'ed25519ph'))
-  await writeFile(instance.file('message'), data)
-  const check =
-    'pkeyutl -verify -pubin -inkey edwards.pem -rawin -in message -sigfile signature -pkeyopt instance:Ed25519ph'
-  t.is((await run(toolOf(t, 'openssl'), check.split(' '), { cwd: instance.folder })).status, 0)
+  // Neither Node nor OpenSSL 3.0 can verify Ed25519ph.
+  const check = 'crypto verify ed25519ph --data-type raw --hash-function sha512 --key-filter attr.label=edwards.pub'
+  const prehashed = await sign('edwards', 'ed25519ph')
+  await cli(instance, USER1, `${check} --data ${data.toString('base64')} --signature ${prehashed.toString('base64')}`)
 
   await page.getByLabel('Label of the new key').fill('rsa')
   await button(page, 'Create key').click()

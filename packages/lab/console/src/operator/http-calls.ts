@@ -33,7 +33,7 @@ const FAILURES = {
   refused: { code: TOKEN_REFUSED, message: 'The server does not take the token.' },
   silent: {
     code: SILENT,
-    message: `No response from hsmlab for ${SILENCE_MILLIS / 1000} s. It may still do the request.`,
+    message: `The instance has sent nothing for ${SILENCE_MILLIS / 1000} s. It may still run the request.`,
   },
 } as const
 
