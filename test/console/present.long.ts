@@ -36,7 +36,11 @@ const publicPem = async (home: Home, label: string, as = USER1): Promise<string>
 
 const generatePair = async (home: Home, label: string, kind: string, as = USER1): Promise<string> => {
   const labels = `--private-label ${label} --public-label ${label}.pub`
-  await cli(home, as, `key generate-asymmetric-pair ${kind} ${labels} --private-attributes sign=true`)
+  await cli(
+    home,
+    as,
+    `key generate-asymmetric-pair ${kind} ${labels} --private-attributes sign=true --public-attributes verify=true`,
+  )
   return publicPem(home, label, as)
 }
 
