@@ -177,6 +177,8 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
     keys: (params, { onGone }) => deps.history('keys', params, onGone),
     findings: (params, { onGone }) => deps.history('findings', params, onGone),
     evidence: (params, { onGone }) => deps.history('evidence', params, onGone),
+    backupContents: (params, { onGone }) => deps.history('backupContents', params, onGone),
+    searchCauses: (params, { onGone }) => deps.history('searchCauses', params, onGone),
     invite: async (params) => deps.hosts?.invite(params) ?? oneProcess,
     forget: async (params) => deps.hosts?.forget(params) ?? oneProcess,
     hostLosses: deps.hostLosses,

@@ -126,6 +126,8 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   stopScenario: notHere,
   scenarioReport: notHere,
   runKeyTask: notHere,
+  backupContents: notHere,
+  searchCauses: notHere,
   faultLosses: async () => E.right({ losses: [] }),
   clockLosses: async () => E.right({ losses: [] }),
   keyStory: notHere,

@@ -2,12 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import {
   answerSigning,
+  backupContents,
   checkEvidence,
   clockLosses,
   faultLosses,
   findings,
   keyHistory,
   searchActions,
+  searchCauses,
   searchKeys,
 } from '@hsmlab/audit'
 import { HISTORY_METHODS, type Problem } from '@hsmlab/operator-api'
@@ -37,6 +39,9 @@ const resultOf = async ({ dataDirectory, method, params }: HistoryRequest): Prom
     return faultLosses(dataDirectory, params.faults)
   if (method === 'clockLosses' && HISTORY_METHODS.clockLosses.params.is(params))
     return clockLosses(dataDirectory, params.millis)
+  if (method === 'backupContents') return backupContents(dataDirectory)
+  if (method === 'searchCauses' && HISTORY_METHODS.searchCauses.params.is(params))
+    return E.right({ causes: await searchCauses(dataDirectory, params.searches) })
   return E.left({ code: 'InvalidArgument', message: `The parameters of ${method} are invalid.` })
 }
 

@@ -54,7 +54,8 @@ export {
   proveRecord,
 } from './provable/signer.ts'
 export { gapNotes, gapSubject, periodText } from './gap-notes.ts'
-export { type ExplainedSearch, explainSearches, unexplainedSearch } from './keys/explain-searches.ts'
+export type { ExplainedSearch } from './keys/explain-searches.ts'
+export { searchCauses } from './keys/search-causes.ts'
 export { parseReference } from './keys/reference.ts'
 export type { Proof } from './provable/prove.ts'
 export { incompleteTexts, isoTimeText } from './replay/broken-text.ts'
@@ -129,6 +130,7 @@ export { gateOf } from './findings/undecided.ts'
 export { registerCopy } from './logs/original-paths.ts'
 export { activeClusters, isLiving, obstacleOf } from './backups/choose-backup.ts'
 export { type BackupComparison, compareBackup } from './backups/compare-backup.ts'
+export { backupContents } from './backups/all-contents.ts'
 export { lastContents } from './backups/last-contents.ts'
 export { changesBetween } from './diff/changes.ts'
 export {

@@ -30,6 +30,8 @@ const UNLIMITED: ReadonlySet<string> = new Set<keyof Handlers>([
   'findings',
   'evidence',
   'sign',
+  'backupContents',
+  'searchCauses',
   'verifyBackups',
   'verifyFiles',
 ])

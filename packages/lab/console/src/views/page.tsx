@@ -90,8 +90,8 @@ export const Page = ({
       {view.value === 'audit' && <Audit call={call} ask={ask} />}
       {view.value === 'findings' && <Findings call={call} />}
       {view.value === 'kms' && <Kms ask={ask} />}
-      {view.value === 'backups' && <Backups />}
       {view.value === 'aws' && <Aws call={call} ask={ask} />}
+      {view.value === 'backups' && <Backups call={call} />}
       {view.value === 'calls' && <Calls call={call} />}
       {view.value === 'refusals' && <Refusals call={call} />}
       {view.value === 'metrics' && <Metrics call={call} />}

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { groupedCountText } from '@hsmlab/base'
-import type { OutageCause, Refusal } from '@hsmlab/operator-api'
+import type { EmptySearch, OutageCause, Refusal } from '@hsmlab/operator-api'
 import { WHY } from '../commands.ts'
 import { historyView } from '../history/past.ts'
 import { keepPolling } from '../keep-polling.ts'
@@ -15,9 +15,13 @@ import { isLive, viewedMicros } from '../time.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
 import { personName } from '../texts.ts'
+import { useAnswer } from '../use-answer.ts'
 import { type SearchableItem, SearchList } from './search-list.tsx'
 
 const POLL_MILLIS = 1000
+const SEARCHES_MAX = 100
+/** The cause of a repeated search is read again at this interval, because that replays all logs. */
+const EXPLAIN_MICROS = 10_000_000
 
 type Row = Refusal & SearchableItem
 
@@ -34,6 +38,28 @@ const withAliases = (row: Row): Row => {
     ({ arn, aliases }) => aliases.length > 0 && row.id.includes(arn),
   )
   return { ...row, text: [row.text, ...keys.flatMap(({ aliases }) => aliases)].join(' ').toLowerCase() }
+}
+
+const searchId = (search: EmptySearch): string => JSON.stringify({ ...search, atMicros: 0, count: 0 })
+
+/** The searches that found no key, with the causes that `hsmlab why` gives. */
+const useSearchRows = (call: Call, searches: ReadonlyArray<EmptySearch>): ReadonlyArray<Row> => {
+  const explain = async (until: AbortSignal) => {
+    const read =
+      searches.length === 0 ? E.right({ causes: [] }) : await call('searchCauses', { searches }, undefined, until)
+    return E.isLeft(read) ? read : E.right(new Map(searches.map((each, i) => [searchId(each), read.right.causes[i]])))
+  }
+  const version = searches.map((each) => searchId(each) + Math.floor(each.atMicros / EXPLAIN_MICROS)).join()
+  const { answer, problem } = useAnswer('', explain, version)
+  return searches.map((search) => {
+    const { atMicros, count, program, user } = search
+    const { sought, ...why } = answer?.get(searchId(search)) ?? {
+      sought: 'a key',
+      cause: problem ?? 'Reading the cause …',
+    }
+    const found = { atMicros, count, program, ...(user && { caller: user }), resource: sought, ...why }
+    return { ...rowOf({ client: 'PKCS#11', call: 'Search', code: 'no key found', ...found }), id: searchId(search) }
+  })
 }
 
 const HEADS = [
@@ -90,14 +116,16 @@ const Reason = ({
 export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const all = useSignal<Loadable<ReadonlyArray<Row>>>(LOADING)
   const causes = useSignal<ReadonlyArray<OutageCause>>([])
+  const searches = useSignal<ReadonlyArray<EmptySearch>>([])
   useEffect(
     () =>
       keepPolling(async () => {
-        const answer = await call('refusals', {})
+        const answer = await call('refusals', { withSearches: true })
         causes.value = E.isLeft(answer) ? [] : (answer.right.outages ?? [])
         if (E.isLeft(answer)) all.value = afterFailure(all.peek(), answer.left.message)
         else {
-          const { refusals, silent } = answer.right
+          const { refusals, silent, emptySearches = [] } = answer.right
+          searches.value = emptySearches.slice(-SEARCHES_MAX)
           const problem = silent.length === 0 ? undefined : `There is no response from ${silent.join(', ')}.`
           all.value = loadable(refusals.map(rowOf).reverse(), problem)
         }
@@ -105,13 +133,14 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       }),
     [call],
   )
-  const rows = (valueOf(all.value) ?? [])
+  const rows = [...(valueOf(all.value) ?? []), ...useSearchRows(call, searches.value)]
+    .sort((a, b) => b.atMicros - a.atMicros)
     .map(withAliases)
     .filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)
   return (
     <>
       <Head title="Refusals" command={WHY}>
-        The latest refused calls since hsmlab started, each with its cause and a fix.
+        The latest refused calls and searches that found no key, each with its cause and a fix.
       </Head>
       {causes.value.length > 0 && <Causes causes={causes.value} />}
       <SearchList

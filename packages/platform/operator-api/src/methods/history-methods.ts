@@ -3,6 +3,7 @@ import { struct } from '@hsmlab/base'
 import { numberParam, textParam } from '../faults/fault-params.ts'
 import { LOSS_METHODS } from '../faults/losses.ts'
 import { LIST_QUERY } from './list-query.ts'
+import { DETAIL_METHODS } from './detail-methods.ts'
 
 const moment = (summary: string) =>
   numberParam('MICROS', `${summary}, in microseconds of the Region's time`, 0, Number.MAX_SAFE_INTEGER)
@@ -71,5 +72,6 @@ export const HISTORY_METHODS = {
     }),
   },
   ...LOSS_METHODS,
+  ...DETAIL_METHODS,
 } as const
 export type HistoryMethods = typeof HISTORY_METHODS
