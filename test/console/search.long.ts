@@ -6,6 +6,7 @@ import { callJson } from '../cloudtrail/calls.ts'
 import { ADMIN, bin, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { makeKey } from '../support/make-key.ts'
 import { startOverNats } from '../support/nats.ts'
+import { NODE } from '../support/tools.ts'
 import { run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
@@ -205,7 +206,7 @@ test.serial('a restore under an open page leaves no warning about its clone', as
     return log === undefined || known.has(log) ? route.continue() : route.abort()
   })
   const env = { ...instance.env, CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
-  const restored = await run(process.execPath, [bin('hsmlab'), 'backup', 'restore', backupId, '--key', 'lost'], { env })
+  const restored = await run(NODE, [bin('hsmlab'), 'backup', 'restore', backupId, '--key', 'lost'], { env })
   t.is(restored.status, 0, restored.text)
   await rowsOf(page, 'Keys').locator('s', { hasText: 'lost' }).waitFor({ state: 'detached' })
   await page.getByText('The history may be outdated').waitFor({ state: 'detached' })

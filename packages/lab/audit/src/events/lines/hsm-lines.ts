@@ -179,7 +179,12 @@ export const HSM_LINES = lineTable<HsmEvent>({
   ApplicationFinalized: 'session {session} of {username} closed',
   UserCreated: (event, context) => ofAccount(event, context, `user ${event.username} created as ${event.role}`),
   UserDeleted: (event, context) => ofAccount(event, context, `user ${event.username} deleted`),
-  PasswordChanged: (event, context) => ofAccount(event, context, `password of ${event.username} changed`),
+  PasswordChanged: (event, context) =>
+    ofAccount(
+      event,
+      context,
+      `password of ${event.username} changed${event.signer?.mfa === true ? ', with MFA on' : ''}`,
+    ),
   HandlesReserved: 'key handles reserved up to {upTo}',
   KeyGenerated: (event, context) => ofRecord(event, context, () => keyState(event.record, context)),
   KeyPairGenerated: ofPair,
