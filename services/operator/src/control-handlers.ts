@@ -40,8 +40,7 @@ export type OperatorDeps = StatusDeps &
     metrics: ReadonlyArray<MetricSource>
     /** Missing in a container, which has no command line to run scenarios with. */
     scenarios?: LocalHandlers<ScenarioMethods> | undefined
-    /** Missing in a container, like `scenarios`. */
-    runKeyTask?: LocalHandlers<ControlMethods>['runKeyTask'] | undefined
+    runKeyTask: LocalHandlers<ControlMethods>['runKeyTask']
     /** The published logins of the ready-made cluster. */
     readyMadeLogins: ReadonlyArray<KnownLogin>
     /** Begins to stop the instance. If the operator cannot do that, this is a message that explains how to stop it. */
@@ -69,9 +68,6 @@ const NO_SCENARIOS: LocalHandlers<ScenarioMethods> = {
   stopScenario: noScenariosHere,
   scenarioReport: noScenariosHere,
 }
-
-const noCommandLineHere = async () =>
-  E.left({ code: 'NotPossibleHere', message: 'This instance runs in containers. Run the command on the host.' })
 
 const WITHOUT_NATS = 'Start hsmlab without --nats, or use hsmlab save and --from.'
 
@@ -200,7 +196,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       const ofDisk = deps.measureDisk === undefined ? [] : diskMetrics(await deps.measureDisk())
       return E.right({ metrics: mergedMetrics([...measured.flat(), ...ofDisk]) })
     },
-    runKeyTask: deps.runKeyTask ?? noCommandLineHere,
+    runKeyTask: deps.runKeyTask,
     ...(deps.scenarios ?? NO_SCENARIOS),
   }
 }

@@ -210,7 +210,7 @@ const openOperator = async (
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
     scenarios: scenarios?.handlers,
-    runKeyTask: runMode === 'compose' ? undefined : keyTaskRunner(options.root),
+    runKeyTask: keyTaskRunner(options.root),
   })
   const stopSampling = sampleFigures(
     { clock: systemClock, logger: options.logger },

@@ -6,7 +6,7 @@ import { nameOfPrograms } from '../rates.ts'
 import { hrefOf } from '../route.ts'
 import { hsmsInView } from '../clusters-in-view.ts'
 import { type ProgramsView, programsInView } from '../programs-in-view.ts'
-import { isLive, viewedMicros } from '../time.ts'
+import { isFuture, isLive, viewedMicros } from '../time.ts'
 import { widthOf } from './link.tsx'
 
 /** Display names for the kinds of connection. */
@@ -41,6 +41,7 @@ const OneKind = ({ program }: Readonly<{ program: ProgramsView }>): JSX.Element 
 }
 
 const None = (): JSX.Element => {
+  if (isFuture.value) return <p class="f none">The programs of a future time are unknown.</p>
   if (!isLive.value) return <p class="f none">This page saw no program then. The logs keep no calls.</p>
   if (isProxyUnchecked.value)
     return <p class="f none">The programs are unknown without an answer from the client proxy.</p>

@@ -54,7 +54,7 @@ export const Services = (): JSX.Element | undefined => {
       {isLive.value && connection.value === 'live' ? (
         <Cells diagnosis={diagnosis} />
       ) : (
-        <p class="f">{`The state of the services is unknown ${isLive.value ? 'without a connection' : 'for past times'}.`}</p>
+        <p class="f">{`The state of the services is unknown ${isLive.value ? 'without a connection' : 'for this time'}.`}</p>
       )}
       <Why subject="figures" word="services" />
     </section>
