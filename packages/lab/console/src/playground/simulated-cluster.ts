@@ -182,6 +182,7 @@ export const startSimulatedCluster = async ({
     audit: await drive(world, keepAudit(sink)),
     history: refuse,
     sign: refuse,
+    runKeyTask: refuse,
     macKeyOf: async () => undefined,
     metrics,
     clock: wallClock,
@@ -205,7 +206,6 @@ export const startSimulatedCluster = async ({
       liveState: refuse,
       scenarios: refuse,
       runScenario: refuse,
-      runKeyTask: refuse,
     },
     application: (name) => {
       const application = proxy.application(name)
