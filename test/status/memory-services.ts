@@ -191,6 +191,7 @@ export const startMemoryServices = async (t: Owner, args: ReadonlyArray<string>)
     chaos: startChaos({ ...apis, clock, runMode: 'compose', services: [], awsActions: async () => [] }),
     history: unused,
     sign: unused,
+    runKeyTask: unused,
     macKeyOf: async () => undefined,
     hostLosses: async () => E.right({ losses: [] }),
     metrics: [],

@@ -4,7 +4,7 @@ export { eventFold, isLostBatch, linesOfBatch, timeOfBatch } from './events/even
 export { openEvents, shortLogText } from './events/open-events.ts'
 export { type AwsCall, callOf } from './record/call-summary.ts'
 export { eventNameOf, operationLoggedAs } from './record/event-names.ts'
-export { KMS_KEY, namedResources, shortNameOf } from './record/named-resources.ts'
+export { shortNameOf } from './record/named-resources.ts'
 export type { TrailRecord } from './record/trail-record.ts'
 export type { Repair, TrailEvent } from './trails/events.ts'
 export { historyLengthKnown, type TrailState } from './trails/state.ts'

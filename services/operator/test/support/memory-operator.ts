@@ -198,6 +198,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     chaos,
     history: notScripted,
     sign: notScripted,
+    runKeyTask: notScripted,
     macKeyOf: async () => undefined,
     hostLosses: async () => E.right({ losses: [] }),
     metrics: [],
