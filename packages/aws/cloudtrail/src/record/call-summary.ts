@@ -1,3 +1,4 @@
+import { readTimestamp } from '@hsmlab/aws-front'
 import { type AwsCallFilter, hasWords, OWN_USER_AGENT } from '@hsmlab/operator-api'
 import { eventNameOf } from './event-names.ts'
 import { KMS_KEY, namedResources, shortNameOf } from './named-resources.ts'
@@ -82,7 +83,7 @@ export const callOf = (line: string): AwsCall => {
   return {
     id: eventID,
     text: args.join(' '),
-    regionMicros: Date.parse(eventTime) * 1000,
+    regionMicros: readTimestamp(eventTime) ?? 0,
     service,
     caller,
     keys,
