@@ -66,7 +66,7 @@ test.serial(
     if (browser === undefined) return
     const { page, errors } = await openPage(browser, instance.ready.console)
     await go(page, 'KMS')
-    await page.getByRole('link', { name: ALIAS }).click()
+    await page.getByRole('link', { name: ALIAS }).first().click()
     await region(page, 'Dependants').getByText(`${bucket}/may.csv`).waitFor()
     const { lines, keys } = await instance.asked<KeyHistory>('audit', 'key', ALIAS)
     t.deepEqual(
