@@ -111,7 +111,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   },
   auditActions: async (t) => {
     await ends(t, commands.auditActions('', '', { from: '2h', to: 'now' }), /\.html/)
-    await ends(t, commands.auditActions('admin', '', ALWAYS), /logged in/)
+    await ends(t, commands.auditActions('admin', '', ALWAYS), /HSM user admin/)
     await ends(t, commands.auditActions('', '-dash', { from: '-2h', to: '' }), /was ever called "-dash"/, 1)
   },
   keyTaskCommand: async (t) => {
