@@ -4,7 +4,7 @@ import type { History, KeyHistory } from '@hsmlab/audit'
 import { connect } from '@hsmlab/node-client'
 import { NODE } from '@hsmlab/ports/programs'
 import { callJson } from '../cloudtrail/calls.ts'
-import { ADMIN, bin, type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { ADMIN, bin, type Instance, startInstance, up, USER1 } from '../support/instance.ts'
 import { makeKey } from '../support/make-key.ts'
 import { startOverNats } from '../support/nats.ts'
 import { run } from '../support/run.ts'
@@ -185,6 +185,40 @@ test.serial(
     t.deepEqual(errors, [])
   },
 )
+
+test.serial('a moved label or alias is not taken for the same key, and a key page follows its key', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const instance = await startInstance(t, { permanent: true })
+  const first = await makeKey(t, instance, 'payroll')
+  await asUser1(instance, 'key set-attribute --filter attr.label=payroll --name label --value old')
+  await makeKey(t, instance, 'payroll')
+  const kms = <A>(operation: string, input: object) => callJson<A>(instance.ready.endpoint, 'kms', operation, input)
+  const createKey = async () => (await kms<{ KeyMetadata: { KeyId: string } }>('CreateKey', {})).KeyMetadata.KeyId
+  const [former, current] = [await createKey(), await createKey()]
+  await kms('CreateAlias', { AliasName: 'alias/inv', TargetKeyId: former })
+  await kms('UpdateAlias', { AliasName: 'alias/inv', TargetKeyId: current })
+  await kms('ScheduleKeyDeletion', { KeyId: former })
+  const { page } = await openPage(browser, instance.ready.console)
+  await openView(page, 'AWS calls')
+  await rowsOf(page, 'AWS calls').getByRole('link', { name: 'alias/inv' }).first().waitFor()
+  t.true((await rowsOf(page, 'AWS calls').filter({ hasText: 'ScheduleKeyDeletion' }).innerText()).includes(former))
+
+  await page.goto(new URL('#audit?key=payroll', page.url()).href)
+  await page.locator('.notice').getByRole('link', { name: first }).click()
+  await rowsOf(page, 'Actions').getByRole('link', { name: 'old' }).locator('visible=true').first().click()
+  await page.getByText(/^Read at /).waitFor()
+  await asUser1(instance, 'key delete --filter attr.label=old')
+  await page.getByText('This key is deleted.').waitFor()
+
+  await instance.kill()
+  const { ready } = await up(t, instance)
+  const after = (await openPage(browser, ready.console)).page
+  await openView(after, 'AWS calls')
+  await after.locator('.notice').getByText('has a gap').waitFor()
+  await openView(after, 'Refusals')
+  await after.getByText('A restart or a reset has emptied this list').waitFor()
+})
 
 test.serial('a restore under an open page leaves no warning about its clone', async (t) => {
   const browser = await browserFor(t)

@@ -32,11 +32,12 @@ const newestLines = (lines: ReadonlyArray<Action>): ReadonlyArray<Action> => {
 
 /** Truncates a page to less than a megabyte. The next page starts after the last row that fits. */
 export const boundedPage = (
-  whole: ListPage<object> & Partial<Pick<KeyHistory, 'gaps' | 'broken'>>,
+  whole: ListPage<object> & Partial<Pick<KeyHistory, 'gaps' | 'broken' | 'namesakes'>>,
 ): ResultOf<HistoryMethods['actions']> => ({
   page: {
     ...whole,
     rows: fitting(whole.rows, Infinity, PAGE_BYTES_MAX),
+    namesakes: whole.namesakes?.slice(0, NAMES_MAX),
     gaps: whole.gaps?.slice(0, NAMES_MAX),
     broken: whole.broken?.slice(0, NAMES_MAX),
   },

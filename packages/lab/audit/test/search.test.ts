@@ -96,3 +96,15 @@ test('a deleted key is found by each label and id that it has had, up to the sel
     counts: { all: 2, partly: 0, deleted: 1 },
   })
 })
+
+test('a page names the other keys that had the label, and counts the actions on session keys', async (t) => {
+  const more = S.logsOf([
+    ...SCRIPT,
+    S.generate(3, 'tmp-draft'),
+    S.hsm('SessionKeyGenerated', { handle: 4 }),
+    S.wrap(4, 2),
+  ])
+  const { total, namesakes } = right(await searchActionsIn(more, { key: 'tmp-draft', user: 'bob' }))
+  t.deepEqual([total, namesakes?.map((name) => Number(name.split('/')[1]))], [0, [1]])
+  t.like(right(await searchActionsIn(more, { which: 'session' })), { total: 2, counts: { export: 1, session: 2 } })
+})

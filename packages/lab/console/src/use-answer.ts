@@ -4,6 +4,7 @@ import type { LocalError } from '@hsmlab/operator-api'
 import { inTurns } from './in-turns.ts'
 import { connection } from './live.ts'
 import { type Loadable, loadable } from './loadable.ts'
+import { readClock } from './time.ts'
 
 /** `answer` and `problem` always belong to the current request. Both are `undefined` until it completes. */
 export type AnswerState<A> = Readonly<{
@@ -11,10 +12,12 @@ export type AnswerState<A> = Readonly<{
   problem: string | undefined
   state: Loadable<A>
   isReading: boolean
+  /** When the current response was requested, in the machine's time. */
+  readMicros: number | undefined
   askAgain: () => void
 }>
 
-type Last<A> = Readonly<{ question: string; round: number; result: E.Either<LocalError, A> }>
+type Last<A> = Readonly<{ question: string; round: number; readMicros: number; result: E.Either<LocalError, A> }>
 
 /** Debounces requests while the slider of the time bar is dragged. */
 const SETTLE_MILLIS = 200
@@ -39,8 +42,9 @@ export const useAnswer = <A>(
     const stale = new AbortController()
     const read = inTurns(async () => {
       if (stale.signal.aborted) return
+      const readMicros = readClock()
       const result = await newest.current(stale.signal)
-      if (!stale.signal.aborted) setLast({ question, round, result })
+      if (!stale.signal.aborted) setLast({ question, round, readMicros, result })
     })
     const begin = (): void => {
       refresh.current = read
@@ -62,6 +66,7 @@ export const useAnswer = <A>(
     problem,
     state: loadable(answer, problem),
     isReading: result === undefined || last?.round !== round,
+    readMicros: result && last?.readMicros,
     askAgain: () => setRound(round + 1),
   }
 }

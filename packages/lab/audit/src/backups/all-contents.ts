@@ -4,7 +4,9 @@ import type { BackupCounts } from '@hsmlab/domain/cluster'
 import { handleText } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
 import type { AsyncResult, HistoryMethods, ResultOf } from '@hsmlab/operator-api'
-import { hexOf, labelText } from '../keys/hsm-key.ts'
+import { hexOf, identityOfRecord, labelText } from '../keys/hsm-key.ts'
+import { keyIndexIn } from '../keys/key-index.ts'
+import { searchNamesOf } from '../keys/search-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'
 import { replayHsms } from './backup-contents.ts'
@@ -21,10 +23,11 @@ const GROUP_BYTES_MAX = 700_000
 /** The size of a group's JSON without the content of its lists. */
 const EMPTY_GROUP_BYTES = 40
 
-const keyEntry = ({ handle, mutable: { CKA_LABEL, CKA_ID } }: KeyRecord): Entry => ({
+const keyEntry = ({ handle, mutable: { CKA_LABEL, CKA_ID } }: KeyRecord, names: ReadonlyArray<string> = []): Entry => ({
   key: handleText(handle),
   label: labelText(CKA_LABEL),
   id: CKA_ID === '' ? '' : `0x${hexOf(CKA_ID)}`,
+  otherNames: names.filter((name) => ![handleText(handle), labelText(CKA_LABEL), `0x${hexOf(CKA_ID)}`].includes(name)),
 })
 
 /** Groups the entries by their backups, because successive backups have mostly the same content. */
@@ -50,6 +53,18 @@ const grouped = (
   return { groups: [...groups.values()], omitted }
 }
 
+/** Every name that a token key has had in any cluster, by the key's identity. */
+const namesByIdentity = async (logs: Logs): Promise<ReadonlyMap<string, ReadonlyArray<string>>> => {
+  const { hsmKeys, kmsKeyOf } = await keyIndexIn(logs)
+  const copies = Map.groupBy(
+    hsmKeys.filter(({ record }) => record !== undefined),
+    ({ identity }) => identity,
+  )
+  return new Map(
+    copies.entries().map(([identity, hsm]) => [identity, searchNamesOf({ kms: hsm[0] && kmsKeyOf(hsm[0]), hsm })]),
+  )
+}
+
 /** The keys and users in all backups. Fails if the controller's log cannot be read. */
 export const allContentsIn = async (logs: Logs, bytesMax = GROUP_BYTES_MAX): AsyncResult<AllContents> => {
   const folded = await foldController(logs)
@@ -58,6 +73,7 @@ export const allContentsIn = async (logs: Logs, bytesMax = GROUP_BYTES_MAX): Asy
   const digests = [...digestOf.values()]
   const indexesOf = Map.groupBy(digests.keys(), (index) => digests[index])
   const counts = new Map<string, BackupCounts>()
+  const names = await namesByIdentity(logs)
   const jsonOf = new WeakMap<KeyRecord, string>()
   /** The backups with each entry, by the entry's JSON. */
   const holders = new Map<string, number[]>()
@@ -66,7 +82,11 @@ export const allContentsIn = async (logs: Logs, bytesMax = GROUP_BYTES_MAX): Asy
     if (digest === undefined || counts.has(digest)) return
     counts.set(digest, countsOf(state))
     const users = state.users.keys().map((username) => JSON.stringify(username))
-    const keys = state.keys.values().map((key) => jsonOf.getOrInsertComputed(key, () => JSON.stringify(keyEntry(key))))
+    const keys = state.keys
+      .values()
+      .map((key) =>
+        jsonOf.getOrInsertComputed(key, () => JSON.stringify(keyEntry(key, names.get(identityOfRecord(key))))),
+      )
     for (const json of [...users, ...keys]) holders.getOrInsert(json, []).push(...(indexesOf.get(digest) ?? []))
   })
   const backups = [...digestOf].map(([backupId, digest]) => ({

@@ -9,17 +9,17 @@ import { type ListPage, listPages } from './list-page.ts'
 
 /** `lines` are sorted oldest first. `namesOfKey` gives every name of a key, by the `id` of its `keyNames`. */
 export type ActionMatches = Readonly<{
-  coverage: Coverage
+  coverage: Coverage & Partial<Pick<KeyHistory, 'namesakes'>>
   lines: ReadonlyArray<NamedAction>
   namesOfKey?: (id: string) => ReadonlyArray<string>
 }>
 
-const KINDS = ['all', 'change', 'export', 'use', 'refusal', 'failure'] as const
+const KINDS = ['all', 'change', 'export', 'use', 'refusal', 'failure', 'session'] as const
 export type ActionKind = (typeof KINDS)[number]
 
 export type ActionRow = NamedAction & Readonly<{ id: string }>
 /** The rows are sorted newest first. */
-export type ActionPage = ListPage<ActionRow, ActionKind> & Coverage
+export type ActionPage = ListPage<ActionRow, ActionKind> & ActionMatches['coverage']
 
 export const isLoginOrRead = ({ kind }: Action): boolean => kind === 'login' || kind === 'read'
 
@@ -58,7 +58,10 @@ export const matchesOfKey = (history: KeyHistory, isWanted: (action: Action) => 
     id: key?.kind === 'hsm' ? `${key.clusterId}/${key.name}` : (key?.name ?? ''),
     name: keyTitleOf(history),
   }
-  return { coverage: coverageOf(history), lines: history.lines.filter(isWanted).map((line) => ({ ...line, keyNames })) }
+  return {
+    coverage: { ...coverageOf(history), namesakes: history.namesakes },
+    lines: history.lines.filter(isWanted).map((line) => ({ ...line, keyNames })),
+  }
 }
 
 export const actionPageOf = ({ coverage, lines, namesOfKey }: ActionMatches, query: ListQuery): ActionPage => {

@@ -2,7 +2,7 @@ import test from 'ava'
 import { allContentsIn } from '../../src/backups/all-contents.ts'
 import { FIRST, SECOND } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
-import { control, destroy, generate, replicate } from '../support/script.ts'
+import { change, control, destroy, generate, replicate } from '../support/script.ts'
 import { BACKUP, backUp, instanceOf, LATER } from './scripts.ts'
 
 const COPY = 'backup-ccccccccccc'
@@ -38,4 +38,14 @@ test('a backup whose log is unreadable is unknown, and not empty', async (t) => 
 test('entries that do not fit are counted', async (t) => {
   const { backups, groups, omitted } = right(await allContentsIn(instanceOf(SCRIPT), 0))
   t.deepEqual([groups, omitted], [[], 3 + (backups[0]?.users ?? 0)])
+})
+
+test('a key in a backup also has the label that it got later', async (t) => {
+  const { groups } = right(
+    await allContentsIn(instanceOf([generate(1, 'early'), ...backUp(), change(1, 'late', {}, 2)])),
+  )
+  t.like(
+    groups.flatMap(({ keys }) => keys),
+    [{ label: 'early', otherNames: ['late'] }],
+  )
 })

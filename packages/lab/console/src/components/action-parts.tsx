@@ -59,6 +59,22 @@ export const Losses = ({ broken = [], gaps = [], resets, blindSpots = [] }: Part
   </>
 )
 
+/** A name selects one key. This notice links to the other keys that have or had it. */
+export const Namesakes = ({
+  names = [],
+  hrefOf,
+}: Readonly<{ names: ReadonlyArray<string> | undefined; hrefOf: (name: string) => string }>): JSX.Element | false =>
+  names.length > 0 && (
+    <p class="notice">
+      Other keys have or had this name:{' '}
+      {names.map((name) => (
+        <span key={name}>
+          <a href={hrefOf(name)}>{name}</a>{' '}
+        </span>
+      ))}
+    </p>
+  )
+
 export const countedText = (sinceMicros: number | null): string =>
   sinceMicros === null
     ? 'Uses by PKCS#11 programs are not on record here.'

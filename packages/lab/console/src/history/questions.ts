@@ -72,7 +72,7 @@ export type Answers = Readonly<{
   keys: KeyPage | undefined
   keyLife: ReadonlyArray<KeyStep>
   withoutServer: Awaited<AsyncResult<InstanceAnswers[keyof InstanceAnswers]>>
-  /** By key ARN. Current aliases come first. */
+  /** By key ARN. */
   aliases: ReadonlyArray<readonly [arn: string, aliases: ReadonlyArray<string>]>
   /** Keys without a label are omitted. */
   labels: ReadonlyArray<readonly [handle: number, label: string]>

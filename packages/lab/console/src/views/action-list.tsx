@@ -1,20 +1,28 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
-import { type ActionRow, ALL_SESSION_KEYS, throughName } from '@hsmlab/audit/replay'
-import { ACTION_KINDS, countedText, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
+import { type ActionPage, type ActionRow, ALL_SESSION_KEYS, throughName } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/base'
+import {
+  ACTION_KINDS,
+  countedText,
+  durationText,
+  Losses,
+  Namesakes,
+  Proofs,
+  whatText,
+} from '../components/action-parts.tsx'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
 import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
+import { ReadAgain } from '../components/read-again.tsx'
 import type { Ask } from '../history/ask.ts'
 import { askInstance } from '../history/ask-instance.ts'
 import { timeMoves } from '../history/past.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { period, spanOf } from '../period.ts'
-import { regionClock } from '../region-time.ts'
-import { filter, setFilter } from '../route.ts'
+import { filter, hrefOf, setFilter } from '../route.ts'
 import { personName } from '../texts.ts'
 import { date, knownTime } from '../time-text.ts'
-import { readClock } from '../time.ts'
 import { PageList, usePages } from './page-list.tsx'
 
 /** Session keys are counted together, and have no page. */
@@ -73,6 +81,23 @@ const Pane = ({ row }: Readonly<{ row: ActionRow }>): JSX.Element => (
   </section>
 )
 
+/** Notices of actions that a reader could expect in the list, and that it lacks. */
+const Omissions = ({ page }: Readonly<{ page: ActionPage }>): JSX.Element => (
+  <>
+    <Losses {...page} />
+    <Namesakes
+      names={page.namesakes}
+      hrefOf={(key) => hrefOf('audit', '', { user: filter('user'), key, from: filter('from'), to: filter('to') })}
+    />
+    {page.counts.session > 0 && ['change', 'export'].includes(filter('kind')) && (
+      <p class="notice">{`The changes and exports leave out ${groupedCountText(page.counts.session, 'action')} on session keys. See the button Session keys.`}</p>
+    )}
+    {page.total === 0 && filter('search') !== '' && (
+      <p class="f">The name in a login of an unknown user may be a password, so only HSM records has it.</p>
+    )}
+  </>
+)
+
 /** `user` and `keyName` are exact names, or empty. `evidence` appears after the first response, which it would otherwise delay. */
 type Props = Readonly<{ call: Call; ask: Ask; user?: string; keyName: string; evidence?: JSX.Element }>
 
@@ -83,14 +108,15 @@ export const ActionList = ({ user = '', keyName: key, evidence, ...source }: Pro
   const pages = usePages({
     question: [filters, period.value, timeMoves.value.length],
     ask: async (query, until) => {
-      const [span, readMicros] = [spanOf(period.peek()), readClock()]
+      const span = spanOf(period.peek())
       const found = E.isLeft(span)
         ? span
         : await askInstance(source, 'actions', { ...query, ...filters, ...span.right }, until)
-      return E.isLeft(found) ? found : E.right({ ...found.right.page, readMicros })
+      return E.isLeft(found) ? found : E.right(found.right.page)
     },
   })
   const { answer, isReading, askAgain } = pages
+  const hasSessionKeys = filter('kind') === 'session' || (answer?.counts.session ?? 0) > 0
   const hasRead = useRef(false)
   hasRead.current ||= !isReading
   const readAgain = (): void => {
@@ -110,24 +136,20 @@ export const ActionList = ({ user = '', keyName: key, evidence, ...source }: Pro
       ]}
       hint="Any part of a person, action or key"
       label="Actions"
-      kinds={ACTION_KINDS}
+      kinds={hasSessionKeys ? [...ACTION_KINDS, { value: 'session', text: 'Session keys' }] : ACTION_KINDS}
       besideSearch={
         <>
           <button type="button" aria-pressed={withLogins} onClick={() => setFilter('show', withLogins ? '' : 'logins')}>
             Show logins and reads
           </button>
-          <button type="button" onClick={readAgain} disabled={isReading}>
-            Read again
-          </button>
+          <ReadAgain {...pages} askAgain={readAgain} />
         </>
       }
       notes={
         <div class="notes">
           {hasRead.current && evidence}
-          {answer && evidence && <Losses {...answer} />}
-          {answer && (
-            <p class="f">{`Read at ${regionClock(answer.readMicros)}. ${countedText(answer.usesCountedSinceMicros)}`}</p>
-          )}
+          {answer && evidence && <Omissions page={answer} />}
+          {answer && <p class="f">{countedText(answer.usesCountedSinceMicros)}</p>}
         </div>
       }
       cells={(row, choose) => <Cells row={row} choose={choose} />}

@@ -2,22 +2,25 @@ import * as E from 'fp-ts/lib/Either.js'
 import { computed, signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import { type AwsCall, shortNameOf } from '@hsmlab/aws-cloudtrail'
+import { type AwsCall, EVENTS_LOG, shortNameOf } from '@hsmlab/aws-cloudtrail'
 import { groupedCountText } from '@hsmlab/base'
 import { type AwsCallFilter, hasWords, searchWords } from '@hsmlab/operator-api'
 import { type AwsCalls, CALLS_MAX, withNewer, withOlder } from '../aws-calls.ts'
 import { lookupEvents } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
-import { news } from '../history/past.ts'
+import { historyView, news } from '../history/past.ts'
+import { askInstance } from '../history/ask-instance.ts'
 import type { Answers } from '../history/questions.ts'
 import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
+import { Losses } from '../components/action-parts.tsx'
 import { Head } from '../components/head.tsx'
 import { KeyLink } from '../components/key-link.tsx'
 import { pastRegionMicros } from '../region-time.ts'
 import { filter, setFilter } from '../route.ts'
 import { clock, date } from '../time-text.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from '../loadable.ts'
+import { useAnswer } from '../use-answer.ts'
 import { AwsCallPane } from './aws-call-pane.tsx'
 import { ListFrame } from './list-frame.tsx'
 
@@ -25,9 +28,14 @@ const POLL_MILLIS = 1000
 const BETWEEN_PAGES_MILLIS = 20
 
 const aliases = signal<Answers['aliases']>([])
-/** By key ARN and key id. */
-const firstAliases = computed(
-  () => new Map(aliases.value.flatMap(([arn, [alias]]) => [arn, shortNameOf(arn)].map((name) => [name, alias]))),
+/** By key ARN and key id. A former alias may belong to another key now. */
+const currentAliases = computed(
+  () =>
+    new Map(
+      historyView.value?.kms?.keys.flatMap(({ arn, aliases: [alias] }) =>
+        [arn, shortNameOf(arn)].map((name) => [name, alias]),
+      ),
+    ),
 )
 
 /** An alias also finds the calls that use its key's id or ARN. */
@@ -80,7 +88,7 @@ const Keys = ({ keys }: Pick<AwsCall, 'keys'>): JSX.Element => (
     {keys.map((key, i) => (
       <span key={key}>
         {i > 0 && ', '}
-        <KeyLink name={key}>{firstAliases.value.get(key) ?? shortNameOf(key)}</KeyLink>
+        <KeyLink name={key}>{currentAliases.value.get(key) ?? shortNameOf(key)}</KeyLink>
       </span>
     ))}
   </>
@@ -98,6 +106,7 @@ const Cells = ({ row, choose }: Readonly<{ row: AwsCall; choose: () => void }>):
         <button type="button" class="plain cut" onClick={choose} title={eventName}>
           {eventName}
         </button>
+        <small class="narrow f cut">{caller}</small>
       </td>
       <td class="opt">{service}</td>
       <td class="opt cut action" title={caller}>
@@ -116,6 +125,7 @@ const Cells = ({ row, choose }: Readonly<{ row: AwsCall; choose: () => void }>):
 /** The calls of the AWS endpoint, as CloudTrail records them. */
 export const Aws = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => {
   useEffect(() => void ask({ kind: 'aliases' }).then((all) => (aliases.value = all)), [news.value])
+  const { answer: coverage } = useAnswer('gaps', (until) => askInstance({ call, ask }, 'actions', { count: 0 }, until))
   const isAtEnd = useRef(false)
   const chosenId = useSignal('')
   const { withOwn = false } = callFilter.value
@@ -133,6 +143,7 @@ export const Aws = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Elem
         choose={(id) => (chosenId.value = id)}
         see={(first, count) => (isAtEnd.current = first + count >= calls.length)}
         state={state}
+        notes={<Losses gaps={coverage?.page.gaps.filter(({ log }) => log === EVENTS_LOG) ?? []} />}
         isReading={read?.before !== undefined}
         name="the calls"
         heads={HEADS}

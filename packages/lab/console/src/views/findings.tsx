@@ -17,6 +17,7 @@ import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import { pastRegionMicros } from '../region-time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
+import { ReadAgain } from '../components/read-again.tsx'
 import { filter } from '../route.ts'
 import { isInSelectedCluster } from '../selected-cluster.ts'
 import { dateAndClock } from '../time-text.ts'
@@ -131,7 +132,7 @@ const summaryOf = ({ findings, notes }: FindingsReport, listed: number, omitted:
 /** The security findings by rule, each with its evidence and the command that fixes it. */
 export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const atMicros = pastRegionMicros.value
-  const { answer, state, isReading, askAgain } = useAnswer(String(atMicros), (until) =>
+  const { answer, state, ...reading } = useAnswer(String(atMicros), (until) =>
     call('findings', atMicros === undefined ? {} : { atMicros: Math.round(atMicros) }, undefined, until),
   )
   const report = answer?.report as FindingsReport | undefined
@@ -165,11 +166,7 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             count: rows.filter((each) => each.severity === value).length,
           })),
         ]}
-        besideSearch={
-          <button type="button" onClick={askAgain} disabled={isReading}>
-            Read again
-          </button>
-        }
+        besideSearch={<ReadAgain {...reading} />}
         cells={({ group, group: [{ severity, title, subject, discarded }] }, choose) => (
           <>
             <td>

@@ -5,17 +5,18 @@ import { groupedCountText } from '@hsmlab/base'
 import { auditKey } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import { askInstance } from '../history/ask-instance.ts'
-import { timeMoves } from '../history/past.ts'
+import { news, timeMoves } from '../history/past.ts'
 import type { InstanceAnswers } from '../history/questions.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { PeriodFields } from '../components/filter-field.tsx'
 import { Head } from '../components/head.tsx'
-import { KeyLink } from '../components/key-link.tsx'
+import { ReadAgain } from '../components/read-again.tsx'
 import { period, spanOf } from '../period.ts'
+import { hrefOf } from '../route.ts'
 import { useAnswer } from '../use-answer.ts'
 import { isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
-import { Losses } from '../components/action-parts.tsx'
+import { Losses, Namesakes } from '../components/action-parts.tsx'
 import { ActionList } from './action-list.tsx'
 import { KeyCard } from './key-card.tsx'
 import { Access, Custody, Lines, Uses } from './key-history.tsx'
@@ -36,36 +37,29 @@ const Remarks = ({ story: { namesakes, ...coverage }, omitted }: HistoryResult):
     {omitted.keys + omitted.grants > 0 && (
       <p class="notice">{`The command has ${groupedCountText(omitted.keys, 'more key')} and ${groupedCountText(omitted.grants, 'more grant')}.`}</p>
     )}
-    {namesakes.length > 0 && (
-      <p class="notice">
-        Other keys have or had this name:{' '}
-        {namesakes.map((name) => (
-          <span key={name}>
-            <KeyLink name={name} />{' '}
-          </span>
-        ))}
-      </p>
-    )}
+    <Namesakes names={namesakes} hrefOf={(other) => hrefOf('key', other)} />
   </>
 )
 
 /** One HSM key or KMS key, which may be deleted, with its attributes, dependants and history. */
 export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; ask: Ask }>): JSX.Element => {
   const question = JSON.stringify([name, period.value, timeMoves.value.length])
-  const { answer, state, isReading, askAgain } = useAnswer(question, async (until) => {
-    const span = spanOf(period.peek())
-    return E.isLeft(span) ? span : askInstance({ call, ask }, 'keyStory', { name, ...span.right }, until)
-  })
+  const { answer, state, ...reading } = useAnswer(
+    question,
+    async (until) => {
+      const span = spanOf(period.peek())
+      return E.isLeft(span) ? span : askInstance({ call, ask }, 'keyStory', { name, ...span.right }, until)
+    },
+    news.value,
+  )
   return (
-    <div class="key" aria-busy={isReading}>
+    <div class="key" aria-busy={reading.isReading}>
       <Head title={`Key ${answer ? keyTitleOf(answer.story) : name}`} command={auditKey(name, period.value)}>
         {answer && summaryOf(answer)}
       </Head>
       <div class="bar period">
         <PeriodFields />
-        <button type="button" onClick={askAgain} disabled={isReading}>
-          Read again
-        </button>
+        <ReadAgain {...reading} />
       </div>
       <Loaded state={state} name="the key's history">
         {({ story, omitted }) => (

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { groupedCountText } from '@hsmlab/base'
-import type { EmptySearch, OutageCause, Refusal } from '@hsmlab/operator-api'
+import type { EmptySearch, OutageCause, Refusal, RefusalRestart } from '@hsmlab/operator-api'
 import { WHY } from '../commands.ts'
 import { historyView } from '../history/past.ts'
 import { keepPolling } from '../keep-polling.ts'
@@ -117,6 +117,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const all = useSignal<Loadable<ReadonlyArray<Row>>>(LOADING)
   const causes = useSignal<ReadonlyArray<OutageCause>>([])
   const searches = useSignal<ReadonlyArray<EmptySearch>>([])
+  const restart = useSignal<RefusalRestart | undefined>(undefined)
   useEffect(
     () =>
       keepPolling(async () => {
@@ -125,6 +126,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         if (E.isLeft(answer)) all.value = afterFailure(all.peek(), answer.left.message)
         else {
           const { refusals, silent, emptySearches = [] } = answer.right
+          restart.value = answer.right.restarts?.at(-1)
           searches.value = emptySearches.slice(-SEARCHES_MAX)
           const problem = silent.length === 0 ? undefined : `There is no response from ${silent.join(', ')}.`
           all.value = loadable(refusals.map(rowOf).reverse(), problem)
@@ -142,6 +144,9 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       <Head title="Refusals" command={WHY}>
         The latest refused calls and searches that found no key, each with its cause and a fix.
       </Head>
+      {restart.value && (
+        <p class="notice">{`A restart or a reset has emptied this list at ${regionClock(restart.value.atMicros)}. ${restart.value.text}`}</p>
+      )}
       {causes.value.length > 0 && <Causes causes={causes.value} />}
       <SearchList
         items={rows}
@@ -159,6 +164,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
               <button type="button" class="plain cut" onClick={choose}>
                 {row.call}
               </button>
+              <small class="narrow f cut">{personName(row.caller ?? '')}</small>
             </td>
             <td class="opt cut" title={row.caller}>
               {personName(row.caller ?? '')}

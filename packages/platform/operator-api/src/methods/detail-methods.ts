@@ -15,7 +15,9 @@ export const DETAIL_METHODS = {
       groups: t.readonlyArray(
         t.strict({
           backups: t.readonlyArray(t.number),
-          keys: t.readonlyArray(t.strict({ key: t.string, label: t.string, id: t.string })),
+          keys: t.readonlyArray(
+            t.strict({ key: t.string, label: t.string, id: t.string, otherNames: t.readonlyArray(t.string) }),
+          ),
           users: t.readonlyArray(t.string),
         }),
       ),
