@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { computed, signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import { type AwsCall, EVENTS_LOG, shortNameOf } from '@hsmlab/aws-cloudtrail'
+import { type AwsCall, shortNameOf } from '@hsmlab/aws-cloudtrail'
 import { groupedCountText } from '@hsmlab/base'
 import { type AwsCallFilter, hasWords, searchWords } from '@hsmlab/operator-api'
 import { type AwsCalls, CALLS_MAX, withNewer, withOlder } from '../aws-calls.ts'
@@ -143,7 +143,7 @@ export const Aws = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Elem
         choose={(id) => (chosenId.value = id)}
         see={(first, count) => (isAtEnd.current = first + count >= calls.length)}
         state={state}
-        notes={<Losses gaps={coverage?.page.gaps.filter(({ log }) => log === EVENTS_LOG) ?? []} />}
+        notes={<Losses gaps={coverage?.page.gaps.filter(({ log }) => log === 'cloudtrail') ?? []} />}
         isReading={read?.before !== undefined}
         name="the calls"
         heads={HEADS}
