@@ -108,3 +108,8 @@ test('a page names the other keys that had the label, and counts the actions on 
   t.deepEqual([total, namesakes?.map((name) => Number(name.split('/')[1]))], [0, [1]])
   t.like(right(await searchActionsIn(more, { which: 'session' })), { total: 2, counts: { export: 1, session: 2 } })
 })
+
+test('a search for keys leaves out session keys and other clusters', async (t) => {
+  t.is((await keyPageIn(S.logsOf([...SCRIPT, S.hsm('SessionKeyGenerated', { handle: 4 })]), {})).total, 2)
+  t.is((await keyPageIn(logs, { clusterId: 'cluster-other' })).total, 0)
+})
