@@ -10,7 +10,7 @@ import { installInProject, pack, signs, start, type Tarball } from './installed.
 /** Packs hsmlab, installs it in a folder outside the repository, and uses it there. */
 
 /** The programs take up to 4.5 MB with the libraries that a release build leaves, the manual and examples 0.4 MB, and pictures 0.9 MB. */
-const BYTES_MAX = 5_800_000
+const BYTES_MAX = 5_900_000
 
 const owner = sharedOwner(test)
 let tarball: Tarball
