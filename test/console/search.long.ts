@@ -148,9 +148,16 @@ for (const mode of ['in one process', 'over NATS']) {
     await rowsOf(page, 'AWS calls').filter({ hasText: 'GenerateDataKey' }).waitFor()
     await page.getByText(/^4 calls of/).waitFor()
 
+    await instance.cloudhsmCli({ role: 'crypto-user', pin: 'bob:wrong-password' }, 'key', 'list')
+    await t.throwsAsync(callJson(instance.ready.endpoint, 'kms', 'DescribeKey', { KeyId: 'alias/missing' }))
+    await openView(page, 'Refusals')
+    await rowsOf(page, 'Refusals').getByRole('button', { name: 'DescribeKey' }).click()
+    await search('bob password')
+    await page.getByRole('region', { name: 'Reason' }).getByText('Caller: bob').waitFor()
+
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto(new URL('#audit?user=bob', page.url()).href)
-    await button('All 6').waitFor()
+    await button('All 7').waitFor()
     t.deepEqual([await isTooWide(page), errors], [false, []])
   })
 }
