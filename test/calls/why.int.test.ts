@@ -131,7 +131,7 @@ test.serial("cloudhsm-cli prints AWS's error text with a hint, and --follow show
 
   t.regex(
     (await instance.hsmlab('why')).text,
-    /login {2}CKR_PIN_INCORRECT {2}\(cloudhsm-cli, 2 times\)\n {2}Cause: .*\n {2}Fix: /,
+    /login {2}CKR_PIN_INCORRECT {2}\(cloudhsm-cli, 2 times\)\n {2}Caller: user1\n {2}Cause: .*\n {2}Fix: /,
   )
 })
 
