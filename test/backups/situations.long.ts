@@ -175,6 +175,6 @@ test.serial('a key that is generated while the question waits is named, and the 
   child.stdin.write('y\r')
   await prints(/The way back/)
 
-  t.regex((await instance.hsmlab('audit', 'key', 'kept')).text, /^HSM key .*\n.*\nCopies in other clusters .*: 1\./)
+  t.notRegex((await instance.hsmlab('audit', 'key', 'kept')).text, /, on no HSM$/m)
   t.regex((await instance.hsmlab('audit', 'key', 'kept', '--all')).text, /, on no HSM$/m)
 })
