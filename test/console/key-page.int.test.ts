@@ -44,12 +44,14 @@ test.serial("AWS calls show key and caller, an alias finds its key's calls, and 
   await go(page, 'AWS calls')
   const rows = region(page, 'AWS calls').getByRole('row')
   await rows.filter({ hasText: 'DisabledException' }).waitFor()
+  // The aliases come from the replay, which may end after the calls have arrived.
   t.regex(
-    await rows.filter({ hasText: 'GenerateDataKey' }).innerText(),
+    await rows.filter({ hasText: 'GenerateDataKey' }).filter({ hasText: ALIAS }).innerText(),
     /^20\d\d-\d\d-\d\d [^]*root through S3\s+alias\/payroll/,
   )
   await page.getByRole('searchbox').fill(ALIAS)
   await rows.filter({ hasText: 'CreateBucket' }).waitFor({ state: 'detached' })
+  await rows.filter({ hasText: 'CreateKey' }).waitFor()
   const found = await rows.getByRole('button').allInnerTexts()
   t.deepEqual(found, ['Encrypt', 'DisableKey', 'GenerateDataKey', 'CreateAlias', 'CreateKey'])
   await page.getByRole('searchbox').fill('DescribeClusters')
