@@ -40,7 +40,7 @@ const BEHAVIOUR_OPTIONS: Readonly<Record<string, Verdict>> = {
 }
 
 test('every option that changes the simulated AWS has a verdict', (t) => {
-  const [table = ''] = /\| Behaviour of the simulated AWS[^]*?\n\n/.exec(read('docs/reference/options.md')) ?? []
+  const [table = ''] = /\| Behaviour of the simulated AWS[^]*?\n\n/.exec(read('docs/appendix/commands.md')) ?? []
   t.deepEqual(
     [...table.matchAll(/^\| `(--[\w-]+)/gm)].map(([, flag]) => flag),
     Object.keys(BEHAVIOUR_OPTIONS),

@@ -49,6 +49,7 @@ export const MAIN_END_TO_END = [
   'test/extensions.test.ts',
   'test/fidelity.test.ts',
   'test/leniencies.test.ts',
+  'test/manual/appendix.test.ts',
   'test/pages.test.ts',
   'test/patterns.test.ts',
   'test/tidy.test.ts',

@@ -12,7 +12,7 @@ import { typeErrors } from './type-errors.ts'
 test.serial('the reference and the declarations of hsmlab/events have the members of the line tables', (t) => {
   t.timeout(180_000)
   for (const [path, text] of generatedFiles())
-    t.is(read(path), text, `${path} is stale. Regenerate it with: npm run docs:options`)
+    t.is(read(path), text, `${path} is stale. Regenerate it with: npm run docs:appendix`)
 })
 
 test.serial('the data of every golden event has exactly its declared type', async (t) => {

@@ -28,7 +28,7 @@ const declarationText = (logs: ReadonlyArray<LogTypes>): string => {
     ),
     '  }',
   ])
-  return `// Generated from packages/lab/audit/src/events/lines by: npm run docs:options
+  return `// Generated from packages/lab/audit/src/events/lines by: npm run docs:appendix
 
 /** The attributes of an HSM's key, with the names of \`hsmlab replay\`. */
 // prettier-ignore

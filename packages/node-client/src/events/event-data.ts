@@ -1,4 +1,4 @@
-// Generated from packages/lab/audit/src/events/lines by: npm run docs:options
+// Generated from packages/lab/audit/src/events/lines by: npm run docs:appendix
 
 /** The attributes of an HSM's key, with the names of `hsmlab replay`. */
 // prettier-ignore
