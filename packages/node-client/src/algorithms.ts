@@ -2,6 +2,7 @@ import { CKG, CKM, CKZ, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 
 type HashBits = 256 | 384 | 512
 
+/** Ed25519 needs a cluster in non-FIPS mode: `hsmlab up --mode NON_FIPS`. */
 export type KeyPairType = 'P-256' | 'P-384' | 'P-521' | 'secp256k1' | 'Ed25519' | 'RSA-2048' | 'RSA-3072' | 'RSA-4096'
 export type SecretKeyType = 'AES-128' | 'AES-192' | 'AES-256' | 'HMAC'
 /** The salt of PSS is as long as its hash. */

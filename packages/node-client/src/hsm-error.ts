@@ -24,13 +24,15 @@ const LOSSES: ReadonlyMap<HsmErrorCode, Loss> = new Map<CkrName, Loss>([
   ['CKR_TOKEN_NOT_PRESENT', 'connection'],
 ])
 
-/** The HSM or the client library refused a call. `code` is a PKCS#11 return value, such as `CKR_PIN_INCORRECT`. */
+/** A failed call. The message has the cause. */
 export class HsmError extends Error {
   override readonly name = 'HsmError'
+  /** A PKCS#11 return value, such as `CKR_PIN_INCORRECT`. */
   readonly code: HsmErrorCode
   /**
    * How to recover. `call`: repeat the call on the same client, with backoff. `key`: find or create the key again. `login` and
-   * `connection`: close the client, and connect again. `undefined`: do not retry.
+   * `connection`: close the client, and connect again. `undefined`: do not retry. A lost call may have taken effect. Limit your retries,
+   * because a missing quorum approval or a wrong client configuration has the same code as a temporary failure.
    */
   readonly lost: Loss | undefined
   constructor(code: HsmErrorCode, message: string) {
@@ -39,7 +41,7 @@ export class HsmError extends Error {
     this.lost = LOSSES.get(code)
   }
 
-  /** The kit and the client each have a copy of this class, for `import` and for `require`. A user's subclass has the usual rule. */
+  /** `hsmlab/testing` and `hsmlab/client` each have a copy of this class, for `import` and for `require`. A user's subclass has the usual rule. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     return (
       super[Symbol.hasInstance](value) ||

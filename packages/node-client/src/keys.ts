@@ -14,15 +14,28 @@ import {
 } from '@hsmlab/crypto'
 import { flag, hexOrBytes, listOf, oneOf, type Reader, textOrBytes } from './arguments.ts'
 
-/** A key in the HSMs, as the methods of a client return it. */
-export type HsmKey = Readonly<{ handle: number }>
+/** A key in the HSMs. It is valid only on the client that returned it, so find it again after a new `connect`. */
+export type HsmKey = Readonly<{
+  /** PKCS#11's object handle. */
+  handle: number
+}>
 
-/** PKCS#11 attributes. Bytes are in Base64. */
 export type Attributes = Readonly<Partial<Record<`CKA_${string}`, string | number | boolean>>>
-export type StoredKey = HsmKey & Readonly<{ attributes: Attributes }>
+export type StoredKey = HsmKey &
+  Readonly<{
+    /** PKCS#11's attributes by name, such as `CKA_SIGN`. Bytes are in Base64. */
+    attributes: Attributes
+  }>
 
-/** `id` is in hexadecimal. Only `findKeys` can return a certificate. */
-export type KeyNames = Readonly<{ label: string; id: string; type: KeyClass | 'certificate' }>
+export type KeyNames = Readonly<{
+  /** `CKA_LABEL` as text. */
+  label: string
+  /** `CKA_ID` in hexadecimal. */
+  id: string
+  /** `private`, `public` or `secret`. Only `findKeys` can return a certificate. */
+  type: KeyClass | 'certificate'
+}>
+/** A key as the methods return it. Their signatures call this type `Key & KeyNames`. */
 export type FoundKey = StoredKey & KeyNames
 
 export const KEY_CLASSES = { private: 'CKO_PRIVATE_KEY', public: 'CKO_PUBLIC_KEY', secret: 'CKO_SECRET_KEY' }
@@ -37,16 +50,21 @@ const USAGES = {
   wrapKey: ['CKA_WRAP', 'public'],
   unwrapKey: ['CKA_UNWRAP', 'private'],
 } as const
+/** `sign`, `verify`, `encrypt`, `decrypt`, `wrapKey` or `unwrapKey`, as in WebCrypto. */
 export type KeyUsage = keyof typeof USAGES
 
+/** A call copies its bytes at once. */
 export type Bytes = ArrayBufferView | ArrayBufferLike
 
+/** The options of a new key. An option may repeat an argument, as in `generateKey(spec.type, spec)`, but not contradict it. */
 export type KeyOptions = Readonly<{
+  /** Both halves of a pair get it. */
   label?: string | undefined
   /** In hexadecimal, or as bytes. Both halves of a pair get it. */
   id?: string | Bytes | undefined
-  /** True by default. `false` creates a session key, which is on one HSM only. */
+  /** True by default. `false` creates a session key, which is on one HSM only, and ends with its client. */
   token?: boolean | undefined
+  /** True by default. */
   extractable?: boolean | undefined
   /** By default, an AES key encrypts and decrypts, an RSA pair also signs and verifies, and other keys only sign and verify. */
   usages?: ReadonlyArray<KeyUsage> | undefined

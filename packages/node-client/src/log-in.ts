@@ -10,11 +10,18 @@ import type { ConnectOptions } from './options.ts'
 import { type InSession, sessionPool } from './session-pool.ts'
 import { timeLimit } from './time-limit.ts'
 
-/** A logged-in connection to the client proxy. Its methods may run concurrently, reject with `HsmError`, and never retry. */
+/**
+ * A logged-in connection to the client proxy. An idle client does not keep the process alive.
+ *
+ * - A wrong argument or option is a `TypeError`, and every other failure is an `HsmError`. The client never retries or reconnects by itself.
+ * - Up to 64 calls run at once, each in its own session. Further calls wait, and do not time out while the proxy answers others.
+ * - A call carries at most 16 MiB, and a mechanism may have a lower limit. A string stands for its UTF-8 bytes.
+ */
 export type Client = NamedMethods<StoredKey> &
   Readonly<{
     /** Logs out, and destroys the session keys. Open calls may reject; `close` itself never does. */
     close: () => Promise<void>
+    /** Calls `close`, for `await using`. */
     [Symbol.asyncDispose]: () => Promise<void>
   }>
 

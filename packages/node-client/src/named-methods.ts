@@ -69,10 +69,17 @@ export interface KeyOperations<Key extends StoredKey> {
   ) => Promise<Key>
 }
 
-/** `id` is in hexadecimal, or bytes. */
-type KeyFilter = Readonly<{ type?: KeyClass | undefined; id?: string | Bytes | undefined }>
-/** Only for ECDSA. The default is `der`, as in `node:crypto`. */
-type SignatureOptions = Readonly<{ dsaEncoding?: DsaEncoding | undefined }>
+/** Results have no fixed order. An empty result always means that no key matches: a client that has lost its login rejects every search. */
+type KeyFilter = Readonly<{
+  /** `private`, `public` or `secret`. */
+  type?: KeyClass | undefined
+  /** In hexadecimal, or as bytes. */
+  id?: string | Bytes | undefined
+}>
+type SignatureOptions = Readonly<{
+  /** Only for ECDSA: `der`, the default, or `ieee-p1363`, as in JWTs. On secp256k1, `s` is the lower of its two values. */
+  dsaEncoding?: DsaEncoding | undefined
+}>
 type Sign<Algorithm, Input> = (
   key: HsmKey,
   algorithm: Algorithm,
@@ -98,6 +105,7 @@ type Cipher<Input> = (
  * option is a `TypeError`.
  */
 export type NamedMethods<Key extends StoredKey> = Readonly<{
+  /** Generates a secret key in the HSMs. */
   generateKey: (type: SecretKeyType, options?: KeyOptions) => Promise<Key & KeyNames>
   /** The public key works with `node:crypto` and with the methods of this client. */
   generateKeyPair: (
@@ -114,14 +122,17 @@ export type NamedMethods<Key extends StoredKey> = Readonly<{
   getPublicKey: (key: HsmKey) => Promise<KeyObject>
   /** Deletes one key. Each half of a pair is a key. */
   deleteKey: (key: HsmKey) => Promise<void>
+  /** With ECDSA and RSA, the client itself hashes a message of more than 4 KiB. */
   sign: Sign<SigningAlgorithm, Bytes | string>
   /** Resolves to false for a wrong signature, and rejects if the HSM could not check it. */
   verify: Verify<SigningAlgorithm, Bytes | string>
   /** Signs the hash of a message. `ECDSA` takes the digest of any hash, such as Keccak-256. */
   signDigest: Sign<DigestSigningAlgorithm, Bytes>
+  /** Like `verify`, for the hash of a message. */
   verifyDigest: Verify<DigestSigningAlgorithm, Bytes>
   /** With AES-GCM, the result is the IV of 12 bytes, the ciphertext, and the tag of 16 bytes. */
   encrypt: Cipher<Bytes | string>
+  /** Decrypts the result of `encrypt`. */
   decrypt: Cipher<Bytes>
   /** Exports `key`, encrypted: a secret key's value, or a private key's PKCS#8. `wrappingKey` needs the usage `wrapKey`. */
   wrapKey: (wrappingKey: HsmKey, algorithm: WrappingAlgorithm, key: HsmKey) => Promise<Buffer>

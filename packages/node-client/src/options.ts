@@ -1,19 +1,27 @@
 /** PEM as text, PEM or DER as bytes, or the path of such a file. */
 export type PemSource = string | Uint8Array
 
-/** Without `socket` and `address`, the client finds the instance as hsmlab's PKCS#11 module does. */
+/**
+ * Without `socket` and `address`, the client finds the instance as hsmlab's PKCS#11 module does, with the settings of `configure-pkcs11`, and
+ * connects to their first cluster. It reads the settings in /opt/cloudhsm only if that folder holds hsmlab's client. It writes no log file.
+ */
 export type ConnectOptions = Readonly<{
   /** A crypto user. */
   username: string
+  /** That user's password. */
   password: string
   /** The path of an instance's PKCS#11 socket. */
   socket?: string | undefined
-  /** `HOST` or `HOST:PORT` of `hsmlab up --listen`, or of the client proxy under Compose. The default port is 2223. */
+  /**
+   * `HOST` or `HOST:PORT` of `hsmlab up --listen`, or of the client proxy under Compose. The default port is 2223.
+   * The address of a simulated HSM is refused.
+   */
   address?: string | undefined
   /** The cluster's CA certificate. `address` needs it. */
   ca?: PemSource | undefined
-  /** The client's certificate and key, for mutual TLS at `address`. */
+  /** The client's certificate, for mutual TLS at `address`. TLS is tested only on Node. */
   cert?: PemSource | undefined
+  /** The private key of `cert`. */
   key?: PemSource | undefined
   /** The timeout of each call, in milliseconds. The default is 30,000. */
   timeout?: number | undefined

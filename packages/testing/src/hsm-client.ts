@@ -15,7 +15,14 @@ import type { StaleKeys } from './stale-keys.ts'
 /** A key in the HSMs, as `generateKey`, `generateKeyPair` and `findKeys` return it. */
 export type HsmKey = Pick<KeyView, 'handle'>
 
-/** A client of the cluster. Its methods take names of algorithms or PKCS#11's values, and reject with `HsmError`. */
+/**
+ * The result of `login()`. It has the methods of `hsmlab/client`: docs/appendix/hsmlab-client.md#client. For other mechanisms, these methods
+ * also take PKCS#11's templates, handles and mechanisms, with the exports `CKM` and `NO_PARAMETER`. Further methods manage users and keys.
+ * All methods reject with `HsmError`. A failed `login()` has `call` in `lost`, not `connection`.
+ *
+ * With `nats`, `login()` returns the client of `hsmlab/client` itself. It is then for crypto users only, its keys do not name their owner or
+ * shares, and all other methods reject with `NotEmbedded`.
+ */
 export type HsmClient = Readonly<
   NamedMethods<KeyView> & ApplicationMethods & Pick<Client, 'close' | typeof Symbol.asyncDispose>
 >

@@ -29,7 +29,10 @@ export type TestRunner = Readonly<{ beforeEach: Hook; afterEach: Hook }> &
   (Readonly<{ beforeAll: Hook; afterAll: Hook }> | Readonly<{ before: Hook; after: Hook }>)
 
 export interface IsolatedTests {
-  /** Like the runner's hook, but its keys, faults and clock jumps last for all tests of the `describe` block or file. */
+  /**
+   * Like the runner's hook, but its keys, faults and clock jumps last for all tests of the `describe` block or file. If the runner's own hook
+   * injects a fault or moves the clock, the next test fails with the fix. Keys from that hook are removed.
+   */
   readonly beforeAll: (setUp: () => unknown) => void
 }
 
@@ -126,7 +129,10 @@ const scopesOf = async (cluster: TestCluster, route: Route) => {
 /**
  * Points the AWS clients of this process at the cluster, and resets it before each test. From this call on, a signed request for AWS or for
  * the shell's endpoint goes to the cluster or fails. The function also reports the faults that hit no call, and adds the refused calls of a
- * test to its failure. Call it once, at the top of the file.
+ * test to its failure. Call it once, at the top of the file. `runner` is the module `vitest`, `@jest/globals` or `node:test`.
+ *
+ * When the cluster is ready, its variables replace your AWS settings in `process.env`. If a test replaces or clears the whole environment, the
+ * next test gets the variables again. Your settings return after the last hook, or when a file of node:test exits.
  */
 export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner: TestRunner): IsolatedTests => {
   const [before, after] = 'beforeAll' in runner ? [runner.beforeAll, runner.afterAll] : [runner.before, runner.after]
