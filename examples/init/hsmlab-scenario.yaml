@@ -1,5 +1,5 @@
 # Describes your program for "hsmlab chaos explore" and "hsmlab chaos run incidents".
-# For a server, see node_modules/hsmlab/docs/guides/ci.md#search-for-bugs.
+# For a server, see node_modules/hsmlab/docs/testing/ci.md#search-for-bugs.
 name: program
 duration: 1s
 load:

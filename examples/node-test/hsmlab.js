@@ -18,7 +18,7 @@ export const startFromCheckpoint = () =>
     return hsmlab('POST', 'checkpoint')
   })
 
-/** `hsmlab chaos explore` names the test in each finding. Resolves to false if the search wants only another test. */
+/** `hsmlab chaos explore` names the test in each finding. Resolves to false if that command repeats only another test. */
 export const beginTest = async (name) => {
   const { HSMLAB_RUN, HSMLAB_TEST } = process.env
   if (HSMLAB_TEST && HSMLAB_TEST !== name) return false

@@ -1,6 +1,6 @@
 """
 Fixtures for an hsmlab instance that is already running, such as a container. They read the variables of `hsmlab env` or `hsmlab run`.
-To let pytest start its own instances, use the plug-in instead: docs/guides/pytest.md.
+To let pytest start its own instances, use the plug-in instead: docs/testing/pytest.md.
 """
 
 import json

@@ -10,7 +10,7 @@ import { requireTool, toolOf } from '../support/tools.ts'
 
 /** The commands of the page, except that the image is built locally. */
 const recipe = (): string => {
-  const page = read('docs/guides/container.md')
+  const page = read('docs/testing/container.md')
   const commands = [...page.matchAll(/^```console\n(.*?)^```$/gms)].map(([, block = '']) => block).join('')
   return commands.replaceAll(/^\$ /gm, '').replace(/^docker build .*$/m, '')
 }
@@ -31,7 +31,7 @@ docker exec bare hsmlab status
 docker stop bare
 `
 
-test('a single container serves other containers and the host, as described in docs/guides/container.md', async (t) => {
+test('a single container serves other containers and the host, as described in docs/testing/container.md', async (t) => {
   const busybox = requireTool(t, 'busybox')
   const trixie = requireTool(t, 'trixie')
   const tool = requireTool(t, 'pkcs11-tool')

@@ -44,7 +44,7 @@ test('the recipe for Go runs under a profile, logs the refusals of a failed test
     /--- FAIL.*KMSInvalidStateException/s,
   )
 
-  const [, shown = 'no code'] = /^```go\n(.*?)^```/ms.exec(read('docs/guides/go.md')) ?? []
+  const [, shown = 'no code'] = /^```go\n(.*?)^```/ms.exec(read('docs/testing/go.md')) ?? []
   t.true(read('examples/go/kms_test.go').includes(shown), 'the manual shows a test of the example')
 })
 
@@ -60,7 +60,7 @@ test("go test needs no hsmlab without the tag, and the guide's job fails unless 
   const usual = await project.run(toolOf(t, 'go'), 'test', '-v')
   t.deepEqual([usual.status, usual.text.match(/^--- \w+: \w+/gm)], [0, ['--- PASS: TestOwn']], usual.text)
 
-  const [, job = 'false'] = /^```sh\n(.*?)^```/ms.exec(read('docs/guides/go.md')) ?? []
+  const [, job = 'false'] = /^```sh\n(.*?)^```/ms.exec(read('docs/testing/go.md')) ?? []
   const statusOf = async (lines: string) =>
     (await project.run(SH, '-ec', `PATH=$PWD/node_modules/.bin:${dirname(process.execPath)}:$PATH\n${lines}`)).status
   t.is(await statusOf(job), 0)

@@ -161,7 +161,7 @@ const OWN_JAVA_TEST = `public class OwnTest {
   }
 }`
 const PLUGINS = /<build>.*<\/build>/s
-  .exec(read('docs/guides/junit.md'))?.[0]
+  .exec(read('docs/testing/junit.md'))?.[0]
   .replace(/<configuration>.*<\/configuration>/s, '')
 const pomWith = (dependencies: string): string => `<project>
   <modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>a</artifactId><version>1</version>

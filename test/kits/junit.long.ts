@@ -12,7 +12,7 @@ import { followedRun } from './followed-run.ts'
 import { compile, launcher } from './junit-setup.ts'
 import { makeProject, missingOutput } from './project.ts'
 
-const PAGE = 'docs/guides/junit.md'
+const PAGE = 'docs/testing/junit.md'
 const SOURCES = ['Hsm', 'RetryTest', 'RefusedTest'].map((name) => `src/test/java/${name}.java`)
 
 /** Only the first run needs Maven Central, for the plug-ins and JUnit. */

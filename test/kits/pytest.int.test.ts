@@ -12,7 +12,7 @@ import { until } from '../support/until.ts'
 import { followedRun } from './followed-run.ts'
 import { failedIn, makeProject, missingOutput, resultsOf } from './project.ts'
 
-const PAGE = 'docs/guides/pytest.md'
+const PAGE = 'docs/testing/pytest.md'
 const PYTEST = ['-m', 'pytest', '-p', 'no:cacheprovider', '--tb=short']
 
 const owner = sharedOwner(test)

@@ -9,7 +9,7 @@ import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { makeProject, missingOutput, type Project } from './project.ts'
 
-const PAGE = 'docs/guides/pytest.md'
+const PAGE = 'docs/testing/pytest.md'
 const PIP = ['-m', 'pip', 'install', '--no-index', '--no-deps', '--target', 'site']
 
 const SOURCES = {

@@ -7,7 +7,7 @@ import { makeProject } from './project.ts'
 test.serial("beginTest names the tests of the manual's vitest suite, and HSMLAB_TEST selects one", async (t) => {
   if (!hasTools(t, 'vitest')) return
   const project = await makeProject(t)
-  await project.writeFilesOf('docs/start/testing.md')
+  await project.writeFilesOf('docs/testing/README.md')
   await project.write('package.json', '{ "type": "module" }')
   const suite = await followedRun(t, project)
   const vitest = [toolOf(t, 'vitest'), 'run', 'orders', '--testTimeout=60000', '--hookTimeout=60000']

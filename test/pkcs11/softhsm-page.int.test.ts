@@ -10,7 +10,7 @@ const SCRIPT = join(root, 'test/pkcs11/softhsm-rules.py')
 
 test('SoftHSM accepts each call of "Coming from SoftHSM", and hsmlab returns the value that the page gives', async (t) => {
   if (!hasTools(t, 'pytest with PyKCS11', 'softhsm2-util', 'libsofthsm2.so', 'libhsmlab_pkcs11.so')) return
-  const documented = [...read('docs/guides/softhsm.md').matchAll(/\| (CKR_\w+) +\|/g)].map(([, code]) => code)
+  const documented = [...read('docs/testing/softhsm.md').matchAll(/\| (CKR_\w+) +\|/g)].map(([, code]) => code)
   const instance = await startInstance(t, { args: ['--strict'] })
   const env = { ...instance.env, SOFTHSM2_CONF: instance.file('softhsm.conf') }
   await writeFile(env.SOFTHSM2_CONF, `directories.tokendir = ${instance.folder}\n`)

@@ -1,4 +1,4 @@
-"""Makes the calls in the table of docs/guides/softhsm.md, in its order, and prints their return values.
+"""Makes the calls in the table of docs/testing/softhsm.md, in its order, and prints their return values.
 
 Arguments: the library, the PIN, and the security officer's PIN.
 """

@@ -11,7 +11,7 @@ import { until } from '../support/until.ts'
 import { run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 
-/** Runs the jobs of docs/guides/ci.md that need containers, unchanged. */
+/** Runs the jobs of docs/testing/ci.md that need containers, unchanged. */
 
 /** A `docker` wrapper that implements `docker compose` with the installed docker-compose. */
 const DOCKER = (path: string): string =>

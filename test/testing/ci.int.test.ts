@@ -10,7 +10,7 @@ import { filesUnder, read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
-/** Validates the files in docs/guides/ci.md against the rules of both CI systems. */
+/** Validates the files in docs/testing/ci.md against the rules of both CI systems. */
 
 type Linter = Readonly<{
   createLinter: () => Promise<(text: string, path: string) => ReadonlyArray<Readonly<{ message: string }>>>
@@ -40,8 +40,10 @@ test('every workflow of the page that runs npm sets up Node 26 first', (t) => {
   for (const { path, text } of workflows) t.regex(text, /node-version: 26\n +- run: npm ci\n/, path)
 })
 
-test('the page shows the job that hsmlab init writes', (t) => {
-  t.true(pageFiles().some(({ text }) => text.endsWith(read('examples/init/workflow.yml'))))
+test('the page links to every example, and to the job that hsmlab init writes', (t) => {
+  const page = read('docs/testing/ci.md')
+  for (const path of [...filesUnder('examples/ci'), 'examples/init/workflow.yml'])
+    t.true(page.includes(`/${path})`), path)
 })
 
 test('publishing waits for CI and the long tests', (t) => {

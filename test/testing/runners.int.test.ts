@@ -9,7 +9,7 @@ import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
-const PAGES = ['docs/start/testing.md', 'docs/reference/hsmlab-testing.md']
+const PAGES = ['docs/testing/README.md', 'docs/testing/node.md']
 
 /** The example in the manual that has this file name. */
 const exampleOf = (name: string): string => {
@@ -46,7 +46,7 @@ const TEST_TIMEOUT = '--testTimeout=60000'
 test('the example for vitest passes, and its first test fails without the retry', async (t) => {
   if (!hasTools(t, 'vitest')) return
   const project = await makeProject(t, { NO_COLOR: '1' })
-  await project.writeFilesOf('docs/start/testing.md')
+  await project.writeFilesOf('docs/testing/README.md')
   await project.write('package.json', '{ "type": "module" }')
   await project.copy('examples/init/hsmlab.yaml')
   const vitest = [toolOf(t, 'vitest'), 'run', TEST_TIMEOUT, '--hookTimeout=60000']

@@ -1,14 +1,17 @@
 import { parse } from 'yaml'
 import { read } from '../repository.ts'
 
-/** A file that docs/guides/ci.md shows in full. Its first line is its path, such as `# .github/workflows/package.yml`. */
+const PAGE = 'docs/testing/ci.md'
+
+/** A file that the page shows in full or links to. Its first line is its path, such as `# .github/workflows/package.yml`. */
 export type PageFile = Readonly<{ path: string; text: string }>
 
-export const pageFiles = (): ReadonlyArray<PageFile> =>
-  [...read('docs/guides/ci.md').matchAll(/^```yaml\n(# (\S+)\n.*?)^```$/gms)].map(([, text = '', path = '']) => ({
-    path,
-    text,
-  }))
+export const pageFiles = (): ReadonlyArray<PageFile> => {
+  const shown = [...read(PAGE).matchAll(/^```yaml\n(.*?)^```$/gms)].map(([, text = '']) => text)
+  const linked = [...read(PAGE).matchAll(/\.\.\/(examples\/ci\/.+?)\)/g)].map(([, path = '']) => read(path))
+  const ofInit = `# .github/workflows/hsmlab.yml\n${read('examples/init/workflow.yml')}`
+  return [...shown, ...linked, ofInit].map((text) => ({ path: /^# (\S+)/.exec(text)?.[1] ?? '', text }))
+}
 
 export type Step = Readonly<{ run?: string; env?: Readonly<Record<string, string>> }>
 export type WorkflowJob = Readonly<{ steps: ReadonlyArray<Step>; env?: Readonly<Record<string, string>> }>

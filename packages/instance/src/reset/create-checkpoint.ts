@@ -15,7 +15,7 @@ const STILL_WRITING = E.left({
   message: 'The state keeps changing. Stop the programs that use hsmlab, and create the checkpoint again.',
 })
 
-/** With the limits of `restartServices`, this one adds up to the bound in docs/reference/test-instances.md. */
+/** With the limits of `restartServices`, this one adds up to the bound in docs/testing/instances.md. */
 const SETTLE_MILLIS_MAX = 10_000
 /** The copy passes that a checkpoint gets even if its time is over or a reset is waiting. They suffice for an idle instance. */
 const PASSES_MIN = 4

@@ -1,4 +1,4 @@
-"""A pytest plug-in that gives each test a fresh simulated CloudHSM cluster. See docs/guides/pytest.md in hsmlab's manual."""
+"""A pytest plug-in that gives each test a fresh simulated CloudHSM cluster. See docs/testing/pytest.md in hsmlab's manual."""
 
 from .instance import Hsmlab, HsmlabError
 

@@ -56,8 +56,8 @@ export const init = async (
   const test = runner && RUNNERS[runner].firstTest(project, options.runner !== undefined)
   const { settings } = await findSettings(undefined, false, folder)
   const settingsPath = settings === undefined ? 'hsmlab.yaml' : relative(folder, settings.file)
-  const [guides, isGo] = [posix.join(hsmlabIn(project), 'docs/guides'), project.files.includes('go.mod')]
-  const goStep = stepIf(isGo, `For tests in Go, follow ${guides}/go.md`)
+  const [pages, isGo] = [posix.join(hsmlabIn(project), 'docs/testing'), project.files.includes('go.mod')]
+  const goStep = stepIf(isGo, `For tests in Go, follow ${pages}/go.md`)
   const hasScenario = command.length > 0 || project.files.includes(SCENARIO)
   if (options.ci === true && test === undefined && !hasScenario)
     return E.left({
@@ -124,7 +124,7 @@ export const init = async (
   const notes = [
     FIRST_RUN,
     ...(test?.notes ?? []),
-    `The ready-made key alias/hsmlab is symmetric. For RSA or EC keys and your own aliases,\nsee ${guides}/fixtures.md`,
+    `The ready-made key alias/hsmlab is symmetric. For RSA or EC keys and your own aliases,\nsee ${pages}/fixtures.md`,
   ]
   const text = [
     ...section(

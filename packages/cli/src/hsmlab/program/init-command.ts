@@ -21,7 +21,7 @@ export const addInitCommand = (program: Command, { printOutcome, io, args }: Con
     .command('init')
     .description('Set up the project in this folder, with a first test')
     .usage('[options] [-- COMMAND...]')
-    .argument('[COMMAND...]', 'your program, for a scenario file that the incidents and the search share')
+    .argument('[COMMAND...]', 'your program, for the scenario file of "chaos run incidents" and "chaos explore"')
     .option('--json', 'print JSON')
     .addOption(new Option('--runner <NAME>', 'the test runner, if it is not recognized').choices(RUNNER_NAMES))
     .option(

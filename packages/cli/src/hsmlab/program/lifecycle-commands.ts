@@ -211,6 +211,9 @@ Pass them to later steps in CI:
   hsmlab env --format github >> "$GITHUB_ENV"   GitHub Actions
   hsmlab env --format dotenv > hsmlab.env       GitLab, docker --env-file
 
+AWS_ENDPOINT_URL_S3_CONTROL may contain the words "is not authorized". This is
+intended: it makes Terraform read the tags of a bucket from hsmlab's S3.
+
 On another host, commands find the instance through three variables instead of
 a data folder. They override HSMLAB_DATA, and --data overrides them. Start
 hsmlab with HSMLAB_CONSOLE_HOST=0.0.0.0 to accept such commands.

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Gives each test a fresh simulated CloudHSM cluster, and attaches the refused calls of a test to its failure. All extensions of a JVM
- * share one instance, on which their tests take turns. See docs/guides/junit.md in hsmlab's manual.
+ * share one instance, on which their tests take turns. See docs/testing/junit.md in hsmlab's manual.
  *
  * <pre>{@code @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();}</pre>
  */
