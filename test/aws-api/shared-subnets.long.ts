@@ -8,7 +8,7 @@ import { findTool } from '../support/tools.ts'
 test("with the guide's commands, a guest account reaches the HSMs until its rule is revoked", async (t) => {
   const instance = await startInstance(t, { permanent: true })
   t.teardown(() => instance.hsmlab('down'))
-  const recipe = sectionOf(read('docs/guides/clusters.md'), 'Share the subnets with another account')
+  const recipe = sectionOf(read('docs/aws/clusters.md'), 'Share the subnets with another account')
   await followText(t, { ...instance, data: instance.folder }, 'share', recipe.replace('--detach', '$& --port 0'), {
     tools: ['aws'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,

@@ -4,7 +4,7 @@ import { followSection } from '../support/page.ts'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const PAGE = 'docs/guides/kms.md'
+const PAGE = 'docs/aws/kms.md'
 
 test('the AWS CLI encrypts without any setup, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')

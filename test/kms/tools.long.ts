@@ -3,7 +3,7 @@ import { followSection } from '../support/page.ts'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const PAGE = 'docs/guides/kms.md'
+const PAGE = 'docs/aws/kms.md'
 
 test('the AWS CLI creates a key store, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')

@@ -4,7 +4,6 @@ import { KEYS_WITH_VALUE, KEYS_WITHOUT_VALUE } from '@hsmlab/policy'
 import test, { type ExecutionContext } from 'ava'
 import { ACCOUNT, allow, deny, policy, roleArn, to, verdict } from '@hsmlab/aws-front/testing'
 import { makeHome, up } from '../support/instance.ts'
-import { root } from '../support/repository.ts'
 import { GLOBAL_PROBES, OPEN_PROBES } from './global-probes.ts'
 import { IAM_PROBES } from './iam-probes.ts'
 import { KMS_PROBES } from './kms-probes.ts'
@@ -78,17 +77,6 @@ test('every supported condition key in the table is covered by a probe', (t) => 
     KEYS_WITH_VALUE.filter((key) => !isProbed(key)),
     [],
   )
-})
-
-test('the manual lists the condition keys of the table', (t) => {
-  const page = readFileSync(join(root, 'docs/reference/iam.md'), 'utf8')
-  const listedUnder = (heading: string): ReadonlyArray<string> => {
-    const section = page.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? ''
-    const rows = section.split('\n').filter((line) => line.startsWith('|'))
-    return [...new Set([...rows.join('\n').matchAll(/`(\w+:[^`…]+)…?`/g)].map(([, key = '']) => key))].toSorted()
-  }
-  t.deepEqual(listedUnder('Keys with a value'), KEYS_WITH_VALUE.toSorted())
-  t.deepEqual(listedUnder('Keys without a value'), KEYS_WITHOUT_VALUE.toSorted())
 })
 
 const using = (keys: ReadonlyArray<string>) => ({

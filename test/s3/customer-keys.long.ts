@@ -24,7 +24,7 @@ test('the AWS CLI uses SSE-C keys that the HSMs derive, as the manual shows', as
   await followSection(
     t,
     await startInstance(t, { permanent: true }),
-    'docs/guides/s3.md',
+    'docs/aws/s3.md',
     'Keep an SSE-C key in the HSMs',
     {
       tools: ['pkcs11-tool'],

@@ -26,7 +26,7 @@ const isInBlock = ({ block }: SetUp): boolean => {
 const refuse = (lost: ReadonlyArray<SetUp>): void => {
   if (lost.length === 0) return
   throw new Error(
-    `cluster.reset() has undone set-up from outside a test: ${lost.map(({ change }) => change).join(', ')}. Move that set-up into beforeEach, after the reset, or use the beforeAll of isolateTests (docs/start/testing.md).`,
+    `cluster.reset() has undone set-up from outside a test: ${lost.map(({ change }) => change).join(', ')}. Move that set-up into beforeEach, after the reset, or use the beforeAll of isolateTests (docs/testing/README.md).`,
   )
 }
 

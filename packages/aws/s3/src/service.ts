@@ -69,7 +69,7 @@ export const s3Service = (s3: S3): Service => {
   )
   const options = {
     denied: 'AccessDenied',
-    offers: 'docs/reference/storage.md lists what it has.',
+    offers: 'Its features are listed in docs/aws/s3.md.',
     edge: s3Edge({ ...s3.env, bucketOf }),
     trail: s3Trail(s3),
     unsupported: UNSUPPORTED,

@@ -157,7 +157,7 @@ export const routingNotice = (
     services && restOf(services, inherited[GLOBAL_ENDPOINT], own),
     kept.length > 0 && `Your environment sends services away from hsmlab: ${kept.join(', ')}.`,
     ignored.length > 0 &&
-      `${ignored.join(', ')} ${ignored.length === 1 ? 'is' : 'are'} ignored, so that these calls reach hsmlab. To use another endpoint, see docs/guides/aws-endpoint.md#send-a-service-elsewhere`,
+      `${ignored.join(', ')} ${ignored.length === 1 ? 'is' : 'are'} ignored, so that these calls reach hsmlab. To use another endpoint, see docs/aws/endpoint.md#send-a-service-elsewhere`,
   ]
   return sentences.filter(Boolean).join(' ') || undefined
 }

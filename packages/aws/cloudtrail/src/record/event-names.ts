@@ -3,7 +3,7 @@ import type { TrailRecord } from './trail-record.ts'
 const S3 = 's3.amazonaws.com'
 
 /** Operations of S3 that CloudTrail logs under another name ("Amazon S3 CloudTrail events", S3 User Guide). */
-const S3_EVENT_NAMES: ReadonlyMap<string, string> = new Map([
+export const S3_EVENT_NAMES: ReadonlyMap<string, string> = new Map([
   ['DeletePublicAccessBlock', 'DeleteBucketPublicAccessBlock'],
   ['GetBucketAccelerateConfiguration', 'GetAccelerateConfiguration'],
   ['GetBucketLifecycleConfiguration', 'GetBucketLifecycle'],

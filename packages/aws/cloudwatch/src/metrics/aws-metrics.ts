@@ -1,7 +1,14 @@
 import type { SeriesId } from './metric.ts'
 
-/** A metric that AWS publishes. `dimensions`: its valid sets of dimensions. `absent`: why hsmlab has no data for it. */
-export type AwsMetric = Readonly<{ dimensions: ReadonlyArray<ReadonlyArray<string>>; absent?: string }>
+/** A metric that AWS publishes. */
+export type AwsMetric = Readonly<{
+  /** Its valid sets of dimensions. */
+  dimensions: ReadonlyArray<ReadonlyArray<string>>
+  /** What a sample holds. */
+  meaning?: string
+  /** Why hsmlab has no data for it. */
+  absent?: string
+}>
 
 export const CLOUDHSM_NAMESPACE = 'AWS/CloudHSM'
 export const KMS_NAMESPACE = 'AWS/KMS'
@@ -16,7 +23,7 @@ const OF_HSM1: AwsMetric = { ...OF_HSMS, absent: 'AWS publishes it for hsm1.medi
 const STORE_CALL = ['CustomKeyStoreId', 'KmsOperation', 'KeySpec']
 const external = (...dimensions: ReadonlyArray<string>): AwsMetric => ({
   dimensions: [dimensions],
-  absent: 'It is of external key stores, which hsmlab does not have',
+  absent: 'It belongs to external key stores, which hsmlab does not have',
 })
 
 /**
@@ -27,11 +34,14 @@ export const AWS_METRICS: ReadonlyMap<string, ReadonlyMap<string, AwsMetric>> = 
   [
     CLOUDHSM_NAMESPACE,
     new Map([
-      ['HsmUnhealthy', OF_HSMS],
-      ['HsmKeysSessionOccupied', OF_HSMS],
-      ['HsmKeysTokenOccupied', OF_HSMS],
-      ['HsmSessionCount', OF_HSMS],
-      ['HsmUsersAvailable', OF_HSMS],
+      ['HsmUnhealthy', { ...OF_HSMS, meaning: '1 if the HSM was unhealthy in this minute, otherwise 0' }],
+      ['HsmKeysSessionOccupied', { ...OF_HSMS, meaning: 'The number of session keys' }],
+      ['HsmKeysTokenOccupied', { ...OF_HSMS, meaning: 'The number of token keys' }],
+      [
+        'HsmSessionCount',
+        { ...OF_HSMS, meaning: `The number of client sessions, plus ${MONITORING_SESSIONS} in strict mode` },
+      ],
+      ['HsmUsersAvailable', { ...OF_HSMS, meaning: 'The number of users that can still be created' }],
       ['HsmUsersMax', OF_HSM1],
       ['HsmTemperature', OF_HSM1],
       ['HsmSslCtxsOccupied', OF_HSM1],
@@ -49,10 +59,14 @@ export const AWS_METRICS: ReadonlyMap<string, ReadonlyMap<string, AwsMetric>> = 
             ['KeyArn', 'Operation'],
             ['SourceKeyArn', 'DestinationKeyArn', 'Operation'],
           ],
+          meaning: '1 for each successful cryptographic call',
         },
       ],
-      ['SecondsUntilKeyMaterialExpiration', { dimensions: [['KeyId']] }],
-      ['CloudHSMKeyStoreThrottle', { dimensions: [STORE_CALL] }],
+      [
+        'SecondsUntilKeyMaterialExpiration',
+        { dimensions: [['KeyId']], meaning: 'The time left for the imported material that expires first' },
+      ],
+      ['CloudHSMKeyStoreThrottle', { dimensions: [STORE_CALL], meaning: '1 for each throttled call' }],
       ['ExternalKeyStoreThrottle', external(...STORE_CALL)],
       ['XksProxyLatency', external(...STORE_CALL, 'XksOperation')],
       ['XksProxyErrors', external(...STORE_CALL, 'XksOperation', 'ErrorType', 'ExceptionName')],

@@ -37,6 +37,6 @@ export const rdsService = (rds: Rds): Service =>
       unsupported: UNSUPPORTED,
       roleMembers: ['MonitoringRoleArn', 'DomainIAMRoleName'],
       offers:
-        'It has PostgreSQL instances with their snapshots and subnet groups: docs/reference/storage.md. Leave out parameter groups, option groups and replicas, and use an instance in place of an Aurora cluster.',
+        'It has PostgreSQL instances with their snapshots and subnet groups: docs/aws/databases.md. Leave out parameter groups, option groups and replicas, and use an instance in place of an Aurora cluster.',
     },
   )

@@ -29,6 +29,6 @@ export const redshiftService = (redshift: Redshift): Service =>
       denied: 'AccessDenied',
       roleMembers: ['IamRoles', 'DefaultIamRoleArn'],
       offers:
-        'It has clusters with their snapshots and subnet groups: docs/reference/storage.md. Leave out parameter groups, schedules and logging.',
+        'It has clusters with their snapshots and subnet groups: docs/aws/databases.md. Leave out parameter groups, schedules and logging.',
     },
   )

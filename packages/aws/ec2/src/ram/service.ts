@@ -19,7 +19,7 @@ type PageRequest = Readonly<{ nextToken?: string | undefined }>
 
 const SOURCES = { sources: 'shares with service principals' }
 
-const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'InvalidParameterException',
   members: { AssociateResourceShare: SOURCES, CreateResourceShare: SOURCES, DisassociateResourceShare: SOURCES },
 }

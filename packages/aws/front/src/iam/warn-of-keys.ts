@@ -5,7 +5,7 @@ import type { Logger } from '@hsmlab/ports'
 export const warnOfKeys = (logger: Logger, owner: string, policy: Policy): void => {
   const keys = keysWithoutValue(policy)
   if (keys.length === 0) return
-  logger.log('warn', 'a policy uses condition keys that never have a value in hsmlab; see docs/reference/iam.md', {
+  logger.log('warn', 'a policy uses condition keys that never have a value in hsmlab; see docs/appendix/iam.md', {
     policyOf: owner,
     keys: keys.join(', '),
   })

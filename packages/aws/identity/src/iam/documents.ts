@@ -50,7 +50,7 @@ export const warnOfInvalidPolicies = (logger: Logger, entity: Entity): void => {
     if (E.isRight(read)) return
     logger.log(
       'warn',
-      `AWS would refuse this document as ${use === 'inline' ? 'an' : 'a'} ${use} policy; see docs/reference/iam.md`,
+      `AWS would refuse this document as ${use === 'inline' ? 'an' : 'a'} ${use} policy; see docs/aws/iam.md#valid-policies`,
       {
         policyOf: arnOfEntity('aws', entity),
         policy,

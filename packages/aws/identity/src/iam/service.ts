@@ -92,7 +92,7 @@ export const iamService = (iam: Iam): Service => {
   return {
     model: MODEL,
     rows: Object.fromEntries(rows),
-    offers: 'It has roles, users, groups, access keys, policies and instance profiles: see docs/reference/iam.md.',
+    offers: 'It has roles, users, groups, access keys, policies and instance profiles: see docs/aws/iam.md.',
     trail: { shows: Object.fromEntries(all.map(([operation]) => [operation, inHomeRegion])) },
   }
 }

@@ -78,7 +78,7 @@ const SHAPES = {
 } as const
 
 /** The request members of STS that hsmlab refuses by name. */
-const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'ValidationError',
   members: {
     AssumeRole: { ProvidedContexts: 'trusted context assertions' },

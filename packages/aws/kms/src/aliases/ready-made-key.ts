@@ -23,7 +23,7 @@ export const makeReadyMadeKey = async (kms: Kms, env: ReadyMadeEnv, asked: Accou
   if (E.isLeft(storeId)) {
     // An outage looks as it does for a key that exists.
     if (storeId === cannotReach) return storeId
-    const message = `The key of ${READY_MADE_ALIAS} cannot be created: ${storeId.left.reason?.cause ?? storeId.left.message} See docs/guides/kms.md.`
+    const message = `The key of ${READY_MADE_ALIAS} cannot be created: ${storeId.left.reason?.cause ?? storeId.left.message} See docs/aws/kms.md.`
     return E.left({ ...storeId.left, message })
   }
   const keyId = requestId(kms.env.random)

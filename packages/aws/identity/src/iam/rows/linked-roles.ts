@@ -10,7 +10,7 @@ import { roleView } from '../views.ts'
 import { create } from './create.ts'
 
 /** Maps each service to the suffix of its role's name and to the role's policy. */
-const LINKED_ROLES: ReadonlyMap<string, readonly [role: string, policy: string]> = new Map([
+export const LINKED_ROLES: ReadonlyMap<string, readonly [role: string, policy: string]> = new Map([
   ['autoscaling.amazonaws.com', ['AutoScaling', 'AutoScalingServiceRolePolicy']],
   ['backup.amazonaws.com', ['Backup', 'AWSBackupServiceLinkedRolePolicyForBackup']],
   [
