@@ -50,7 +50,7 @@ const prometheusMetrics = async (): Promise<ReadonlyArray<Metric>> => {
     ...proxyMetrics([{ latencies: [] } as never], [{} as never]),
     ...(await awsCalls.metrics()),
     ...auditMetrics(sink as never),
-    ...diskMetrics({ folderBytes: 0, freeBytes: 0 } as never, 'service'),
+    ...diskMetrics({ folderBytes: 0, freeBytes: 0 }, 'service'),
     ...(await processMetrics()()),
   ]
 }
