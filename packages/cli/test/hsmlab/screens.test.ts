@@ -131,7 +131,7 @@ test('a status without an outage ends with that verdict, which does not hide oth
   ] as const) {
     const screen = await statusWith(t, members)
     t.regex(screen, text)
-    t.regex(screen, /but see the problems above\.\n$/)
+    t.regex(screen, /The lines above report other problems\.\n$/)
   }
 })
 

@@ -34,7 +34,7 @@ const repeatedOf = (trial: Trial, isReplaced: boolean): RepeatResult => {
   const { plan, output, failure, symptom } = trial
   if (isReplaced && failure === DEBUGGER_ENDED && symptom?.rank !== 1) return NO_VERDICT
   if (trial._tag === 'not-hit') {
-    const text = `The fault was not reached, because ${trial.reason}: ${planText(plan)}. Run the search again.`
+    const text = `The fault was not reached, because ${trial.reason}: ${planText(plan)}. Run hsmlab chaos explore again.`
     return { isFinding: false, isReached: false, text }
   }
   if (trial._tag === 'survived') {

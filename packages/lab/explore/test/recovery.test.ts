@@ -57,7 +57,7 @@ test('a search that is interrupted before the full wait neither accuses nor pass
   for (const millis of [60_000, Infinity]) {
     const report = await exploreModel(breaker(1, 1, millis), { ...only('error'), stopsBeforeFullWait: true })
     t.like(report, { verdict: 'inconclusive', findings: [] })
-    t.regex(report.warnings.join(), /The search ended before it could wait longer/)
+    t.regex(report.warnings.join(), /hsmlab stopped before it could wait longer/)
   }
 })
 

@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/base'
+import { andList, isoTime } from '@hsmlab/base'
 import {
   affectedText,
   faultArguments,
@@ -37,9 +37,11 @@ export const faultEndText = (end: FaultEnd, source: FaultSource | undefined): st
 /** The calls that an outage affected, and the other outages that may have caused that. */
 export const effectsText = ({ affected, sharedWith }: Pick<RecordedOutage, 'affected' | 'sharedWith'>): string => {
   if (affected.length === 0 || sharedWith?.length === 0) return affectedText(affected)
-  const others =
-    sharedWith === undefined ? 'any other outage of that time' : `the outage of ${sharedWith.join(' and ')}`
-  return `The following is its combined effect with ${others}. ${affectedText(affected)}`
+  const overlap =
+    sharedWith === undefined
+      ? 'Other outages may have added to these effects.'
+      : `At the same time, ${andList(sharedWith)} had an outage too.`
+  return `${overlap} ${affectedText(affected)}`
 }
 
 /** One plain line for an event. `timeText` gets microseconds on the machine's clock. */

@@ -61,7 +61,7 @@ test('an outage names the others that its effects may come from, also if one rou
     rounds(2, down('audit-sink'), down('client-proxy'))
     t.true(
       lines.includes(
-        'outage began: audit-sink is down. The following is its combined effect with the outage of client-proxy. Fails: using HSM keys.',
+        'outage began: audit-sink is down. At the same time, client-proxy had an outage too. Fails: using HSM keys.',
       ),
     )
     t.is(lines.includes('outage began: client-proxy is down. Fails: using HSM keys.'), !isAtOnce)
@@ -75,7 +75,7 @@ test('a record of 0.9.0 does not claim its effects for itself', (t) => {
     text: '',
     affected: [{ name: 'useHsmKeys', verdict: 'no' }],
   } as const
-  t.regex(operatorEventText({ type: 'OutageChanged', ...outage, fromMicros: 0 }), /with any other outage of that time/)
+  t.regex(operatorEventText({ type: 'OutageChanged', ...outage, fromMicros: 0 }), /Other outages may have added/)
 })
 
 test('a restart of NATS is no partition, however many rounds see its stages', (t) => {

@@ -59,7 +59,7 @@ const mistakeIn = (
   if (strict === true && upArguments.includes('--non-private-keys'))
     return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
   if (shard !== undefined && only.includes('pair'))
-    return '--only pair draws from the results of a whole search, so it cannot be combined with --shard.'
+    return '--only pair draws from the results of all runs, so it cannot be combined with --shard.'
   if (seed !== undefined && !only.includes('pair')) return '--seed chooses pairs of faults. Add --only pair.'
   const unknown = [...only, ...skip].find((each) => !isSelector(each))
   return unknown === undefined
@@ -75,7 +75,7 @@ const readFinding = async (file: string): AsyncResult<SearchSetup['step']> => {
   if (E.isLeft(opened)) return opened
   const step = exploreStepOf(opened.right.scenario)
   return step === undefined
-    ? invalid(`${file} has no step "do: explore". Use a scenario that a search has written.`)
+    ? invalid(`${file} has no step "do: explore". Use a scenario that hsmlab chaos explore has written.`)
     : E.right(step)
 }
 

@@ -19,8 +19,8 @@ import { REPORTS, SEED_MAX } from './scenario-commands.ts'
 const JOBS_MAX = 64
 
 const HELP = `
-The search first runs the program without faults, and records its PKCS#11 and
-AWS calls and the keys and objects that it changes. Each further run starts from
+hsmlab first runs the program without faults, and records its PKCS#11 and AWS
+calls and the keys and objects that it changes. Each further run starts from
 the same state on a temporary, strict instance, gets a fault, and is compared
 with the clean runs. Findings are ranked by harm:
   1  data loss
@@ -34,14 +34,15 @@ with the clean runs. Findings are ranked by harm:
   phases  start-up and serving, for a server
   faults  error, throttled, lost-answer, stall, sessions, login, handles, stale,
           persistent, unavailable, crash, race, expiry and outage
---only pair adds random pairs of faults to the search.
+--only pair adds up to 200 random pairs: a fault that the program survived, and
+a second one during its recovery.
 
 Exit codes:
   0    no finding reaches the rank of --fail-on
   1    a finding reaches that rank
-  2    the search could not run
-  5    the search was inconclusive
-  130  the search was interrupted before it had such a finding
+  2    the command could not run
+  5    the result is inconclusive
+  130  the command was interrupted before it had such a finding
 
 Examples:
   hsmlab chaos explore --check ./verify.sh -- ./your-app
@@ -76,10 +77,10 @@ const addProgramOptions = (command: Command): Command =>
 
 const addSearchOptions = (command: Command): Command =>
   command
-    .optionsGroup('Search:')
+    .optionsGroup('Faults to try:')
     .option(
       '--seconds <N>',
-      'time limit for trying faults; a search that reaches it cannot pass [none]',
+      'time limit for trying faults; reaching it makes the result inconclusive [none]',
       wholeNumber(1, 86_400),
     )
     .option(

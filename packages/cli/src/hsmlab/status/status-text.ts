@@ -107,7 +107,7 @@ export const healthyVerdict = (view: StatusView): ReadonlyArray<string> => {
     clusters.some(({ state, lockedUsers = [] }) => state === 'DEGRADED' || lockedUsers.length > 0)
   const effective = faults.filter(({ isTargetRemoved }) => isTargetRemoved !== true).length
   const active = effective === 0 ? '' : ` ${countText(effective, 'injected fault')} can still affect calls.`
-  return [`No outage was found${isTroubled ? ', but see the problems above' : ''}.${active}`]
+  return [`No outage was found.${isTroubled ? ' The lines above report other problems.' : ''}${active}`]
 }
 
 /** The whole status, for a pipe and for `--all`. */

@@ -65,7 +65,7 @@ const REASONS: Readonly<Record<Omission['reason'], string>> = {
 /** For example `Left out: 3 runs (2 crash, 1 race), because of --only or --skip.` */
 export const omittedText = ({ reason, runs, faults, calls }: OmittedRuns, isInterrupted: boolean): string => {
   const counts = Object.entries(reason === 'limit' ? calls : faults).map(([name, count]) => `${count} ${name}`)
-  const why = reason === 'time' && isInterrupted ? 'the search was interrupted.' : REASONS[reason]
+  const why = reason === 'time' && isInterrupted ? 'the command was interrupted.' : REASONS[reason]
   return `Left out: ${countText(runs, 'run')} (${counts.join(', ')}), because ${why}`
 }
 

@@ -5,7 +5,7 @@ import type { Report, ReportedFinding } from './report.ts'
 import { coverageText, findingLines, reportText } from './text.ts'
 
 const NAME = 'chaos explore'
-const COMPLETES = 'the search reaches a verdict'
+const COMPLETES = 'chaos explore reaches a verdict'
 
 const caseOf = (finding: ReportedFinding, outcome: 'failure' | 'skipped', prefix = ''): JunitCase => ({
   name: finding.id,

@@ -253,7 +253,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
       ...hiddenWarnings(hidden),
       ...searched.findings
         .filter(isUnconfirmed)
-        .map(({ example }) => `${sentenceOf(example)} The search ended before it could wait longer.`),
+        .map(({ example }) => `${sentenceOf(example)} hsmlab stopped before it could wait longer.`),
       ...searched.findings
         .filter(isDisturbed)
         .map(

@@ -11,7 +11,7 @@ export const verdictText = ({ verdict, findings, accepted, possibleLosses: { len
   const count = `${findings.length === 0 ? 'no findings' : countText(findings.length, 'finding')}${harmless}`
   const doubtful = possible === 0 ? '' : `, ${findings.length === 0 ? 'but' : 'and'} possible data loss`
   const text = (accepted.length === 0 ? count : `${count} (${accepted.length} accepted)`) + doubtful
-  return verdict === 'inconclusive' ? `The search is inconclusive: ${text} so far` : text.replace(/^n/, 'N')
+  return verdict === 'inconclusive' ? `The result is inconclusive: ${text} so far` : text.replace(/^n/, 'N')
 }
 
 /** For example `data loss`. Rank 3 covers several symptoms. */

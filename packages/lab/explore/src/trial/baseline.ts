@@ -67,7 +67,7 @@ export const limitsOf = (
 })
 
 const hintOf = ({ ending }: Attempt, { command, request, input, test }: Subject): string => {
-  if (test !== undefined) return 'The search runs it without the other tests.'
+  if (test !== undefined) return 'hsmlab runs it without the other tests.'
   const [program = '', ...args] = typeof command === 'string' ? [] : command
   if (ending._tag === 'failed' && ending.result.code === 'not started') {
     return args.length === 0 && program.includes(' ')
@@ -140,7 +140,7 @@ const unreadWarnings = ({ stretches }: Attempt['changes']): ReadonlyArray<string
   return titles.length === 0
     ? []
     : [
-        `The search could not read ${names}, so it cannot tell whether their contents are lost. See "Limits" in docs/reference/explore.md.`,
+        `hsmlab could not read ${names}, so it cannot tell whether their contents are lost. See docs/explore/findings.md#limits`,
       ]
 }
 

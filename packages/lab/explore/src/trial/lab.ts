@@ -30,7 +30,7 @@ export class LabFailure extends Error {
   }
 }
 
-export const INTERRUPTION: Problem = { code: 'Interrupted', message: 'The search was interrupted.' }
+export const INTERRUPTION: Problem = { code: 'Interrupted', message: 'The command was interrupted.' }
 
 /** Converts a `LabFailure` to a Left. */
 export const catchLabFailure = async <A>(work: () => Promise<A>): Promise<E.Either<Problem, A>> => {

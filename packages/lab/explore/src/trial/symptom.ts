@@ -6,18 +6,28 @@ import type { Baseline } from './baseline.ts'
 import type { Leak } from './leaks.ts'
 
 /** The kinds of symptom, which are also the rules of a file of accepted findings. */
-export const SYMPTOM_KINDS = [
-  'loses-data',
-  'check-fails',
-  'work-missing',
-  'no-recovery',
-  'hangs',
-  'crashes',
-  'retry-storm',
-  'leaves-more',
-  'leaks',
-  'fails',
-] as const
+export const SYMPTOMS = {
+  'loses-data': { ranks: [1], meaning: 'A key, object or file is lost, or can no longer be decrypted.' },
+  'check-fails': {
+    ranks: [1, 2],
+    meaning:
+      'The check fails. The rank is 2 if the program exits 0, and 1 if it fails and the check had passed on the starting state.',
+  },
+  'work-missing': {
+    ranks: [2],
+    meaning:
+      'The program exits 0, but a resource is missing, differs, was not removed, or stays under a disabled KMS key.',
+  },
+  'no-recovery': { ranks: [3], meaning: 'A server does not serve again, or a second run fails.' },
+  hangs: { ranks: [3], meaning: 'The program exceeds --timeout, or has no timeout for a stalled call.' },
+  crashes: { ranks: [3], meaning: 'The program dies from a signal.' },
+  'retry-storm': { ranks: [3], meaning: 'The program repeats a failing call many times without backoff.' },
+  'leaves-more': { ranks: [4], meaning: 'The program succeeds, and leaves more resources than a clean run.' },
+  leaks: { ranks: [4], meaning: 'The program succeeds, but holds sessions or session keys that a clean run releases.' },
+  fails: { ranks: [5], meaning: 'The program fails under a transient fault, and no damage is found.' },
+} as const
+
+export const SYMPTOM_KINDS = Object.keys(SYMPTOMS) as ReadonlyArray<keyof typeof SYMPTOMS>
 
 /** The names of the ranks. Rank 1 is the most harmful. */
 export const RANKS = {

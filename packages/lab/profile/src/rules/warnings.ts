@@ -38,6 +38,24 @@ const LEAK = { grown: 20, sessions: 256, sessionKeys: 1000 }
 /** One call is never throttled, even if the quota is one call a second. */
 const NEAR_QUOTA = { share: 0.8, count: 2 }
 
+const habitText = (before: string): string =>
+  `At least ${REPEATED.count} operations, and ${REPEATED.share * 100} % of all, follow ${before}. Those before the first operation count as start-up.`
+const leakCondition = (what: string, leftMax: number): string =>
+  `A process leaves ${leftMax} ${what}, or ${LEAK.grown} whose number kept growing between other work.`
+
+/** When each rule warns. */
+export const CONDITIONS: Readonly<Record<Rule, string>> = {
+  'repeated-search': habitText('a search that the process has made before'),
+  'repeated-login': habitText('a repeated login'),
+  'session-leak': leakCondition('open sessions', LEAK.sessions),
+  'session-key-leak': leakCondition('session keys', LEAK.sessionKeys),
+  'retry-storm': 'A call fails many times for each worker, mostly without a pause, and its rate does not fall.',
+  'kms-quota': `The requests of one second reach ${NEAR_QUOTA.share * 100} % of a default quota of KMS. Requests that S3, EBS or a database makes for you count too.`,
+  'not-strict': 'A call would have had another result with --strict. Each difference has its own warning.',
+  'not-on-aws': 'A call succeeded that fails on AWS, and that --strict allows too.',
+  'unusable-key': 'A key was generated, imported, unwrapped or derived without a usage attribute such as CKA_SIGN.',
+}
+
 /** From "AWS CloudHSM application integration best practices", "AWS CloudHSM quotas", and "Request quotas" of AWS KMS. */
 const ADVICE: Readonly<Record<Exclude<Rule, 'not-strict' | 'not-on-aws'>, string>> = {
   'repeated-search':

@@ -62,14 +62,14 @@ const operatorOf = async (docker: Docker, choice: CompositionChoice): Promise<Co
   const [operator, another] = found
   if (another !== undefined) {
     throw new DockerFailure(
-      `Several compositions run ${criterion}: ${listed(found)}. Name one in COMPOSE_PROJECT_NAME.`,
+      `Several Compose projects run ${criterion}: ${listed(found)}. Name one in COMPOSE_PROJECT_NAME.`,
     )
   }
   if (operator !== undefined) return operator
   const others =
     running.length === 0 ? '' : `\nTo use another one, go to its folder or set COMPOSE_PROJECT_NAME: ${listed(running)}`
   throw new DockerFailure(
-    `No composition of hsmlab runs ${criterion}. Start it with: docker compose up --wait${others}`,
+    `No Compose project with hsmlab runs ${criterion}. Start it with: docker compose up --wait${others}`,
   )
 }
 
@@ -85,7 +85,7 @@ export const findComposition = (docker: Docker, choice: CompositionChoice): Asyn
       '{{.Name}}',
       ...labelFilters({ project, network: 'region' }),
     ])
-    if (network === '') throw new DockerFailure(`The composition ${project} has no network named region.`)
+    if (network === '') throw new DockerFailure(`The Compose project ${project} has no network named region.`)
     return { docker, project, operator, network, containers: new Map(own.map(({ service, id }) => [service, id])) }
   })
 
@@ -99,7 +99,7 @@ export const programContainer = async ({ docker, project }: Composition, service
   const [found, another] = await containersWith(docker, { project, service })
   if (found === undefined) {
     throw new DockerFailure(
-      `The composition ${project} has no container of the service ${service}. Make it with: ${composeCommand(project, 'up --detach --no-recreate')} ${service}`,
+      `The Compose project ${project} has no container of the service ${service}. Make it with: ${composeCommand(project, 'up --detach --no-recreate')} ${service}`,
     )
   }
   if (another === undefined) return found

@@ -132,7 +132,7 @@ export const dockerFaults = (
 
   const idOf = (service: string): string => {
     const id = containers.get(service)
-    if (id === undefined) throw new DockerFailure(`The composition ${project} has no container of ${service}.`)
+    if (id === undefined) throw new DockerFailure(`The Compose project ${project} has no container of ${service}.`)
     return id
   }
   /** Returns the previous state of the containers. */

@@ -7,7 +7,7 @@ import { DockerFailure } from './docker.ts'
 /** The operator's volume lives exactly as long as the cluster, and every later run finds it, from any folder or host. */
 const FILE = '/data/restore-point.json'
 export const discardHint = ({ project }: Composition): string =>
-  `To keep the composition as it is now: ${composeCommand(project, 'exec operator rm')} ${FILE}`
+  `To keep the Compose project as it is now: ${composeCommand(project, 'exec operator rm')} ${FILE}`
 
 const RestorePoint = t.type({
   clusterId: t.string,

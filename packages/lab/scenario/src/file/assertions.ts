@@ -5,6 +5,7 @@ import { yamlNumber } from '@hsmlab/user-files/yaml'
 import {
   at,
   count,
+  described,
   duration,
   type Field,
   field,
@@ -45,26 +46,57 @@ const limits = Object.fromEntries(RESOURCE_KINDS.map((kind) => [kind, limit])) a
 
 /** The assertions by name. Without `of` they apply to all clients. `from` and `to` count from the start of the load. */
 export const ASSERTIONS = {
-  successRate: object('successRate', { atLeast: share }, { ...of, ...window }),
-  longestPause: object('longestPause', { atMost: duration }, { ...of, ...window }),
-  slowestCall: object('slowestCall', { atMost: duration }, { ...of, ...window }),
-  p99: object('p99', { atMost: duration }, { ...of, ...window }),
-  errors: object('errors', {}, { ...of, ...window, only: listOf('codes', text, 50), atLeast: count(1, 1_000_000) }),
-  key: object('key', { key: name, on: onHsms }, {}),
-  user: object('user', { user: username, is: word('state', ['everywhere', 'inconsistent', 'nowhere']) }, {}),
-  hsms: object('hsms', { active: count(0, 28) }, {}),
-  leaves: object('leaves', {}, limits),
-  audit: fixed('complete'),
-  replay: fixed('verifies'),
-  converges: object('converges', { within: duration }, {}),
-  recovers: object('recovers', { within: duration }, {}),
-  /** The two alarm assertions measure time on the Region's clock. `after` and `healedBy` name steps. */
-  alarmFires: object(
-    'alarmFires',
-    { name: text, within: duration },
-    { after: name, clearsWithin: duration, healedBy: name },
+  successRate: described(
+    'At least this share of the calls returned the correct result.',
+    object('successRate', { atLeast: share }, { ...of, ...window }),
   ),
-  alarmQuiet: object('alarmQuiet', {}, { name: text, for: duration }),
+  longestPause: described(
+    'No client waited longer than this for a successful call, also during "pause-load" and "restart".',
+    object('longestPause', { atMost: duration }, { ...of, ...window }),
+  ),
+  slowestCall: described(
+    'No call took longer than this.',
+    object('slowestCall', { atMost: duration }, { ...of, ...window }),
+  ),
+  p99: described(
+    "99 % of each client's calls took at most this long. A call of the backlog has waited until the end.",
+    object('p99', { atMost: duration }, { ...of, ...window }),
+  ),
+  errors: described(
+    'Calls failed "only" with these codes, and got them "atLeast" this many times, counting retried attempts.',
+    object('errors', {}, { ...of, ...window, only: listOf('codes', text, 50), atLeast: count(1, 1_000_000) }),
+  ),
+  key: described(
+    'The key is "on" all HSMs, on none, or on at least this many.',
+    object('key', { key: name, on: onHsms }, {}),
+  ),
+  user: described(
+    'The user "is" everywhere, inconsistent or nowhere.',
+    object('user', { user: username, is: word('state', ['everywhere', 'inconsistent', 'nowhere']) }, {}),
+  ),
+  hsms: described('This many HSMs are ACTIVE and responding at the end.', object('hsms', { active: count(0, 28) }, {})),
+  leaves: described('The instance has at most this many resources at the end.', object('leaves', {}, limits)),
+  audit: described(
+    'The logs of the HSMs are complete, and "hsmlab audit verify" finds no new damage. Other logs may have gaps.',
+    fixed('complete'),
+  ),
+  replay: described('"hsmlab replay --verify" finds no difference.', fixed('verifies')),
+  converges: described(
+    'All HSMs agree within this time after the load has ended and the faults are healed.',
+    object('converges', { within: duration }, {}),
+  ),
+  recovers: described(
+    'Within this time after the last heal, one more call of each thread succeeds, and "hsmlab status" finds no outage.',
+    object('recovers', { within: duration }, {}),
+  ),
+  alarmFires: described(
+    'The alarm with this name or ARN enters ALARM "within" this time after the step "after", by default the first fault. It leaves ALARM within "clearsWithin" after the step "healedBy", by default the end of that fault.',
+    object('alarmFires', { name: text, within: duration }, { after: name, clearsWithin: duration, healedBy: name }),
+  ),
+  alarmQuiet: described(
+    'The alarm, by default every alarm, fires only as "alarmFires" expects. Each cause lasts at least as long as "for", by default all evaluation periods.',
+    object('alarmQuiet', {}, { name: text, for: duration }),
+  ),
 } as const
 export type AssertionName = keyof typeof ASSERTIONS
 export type Assertion = {

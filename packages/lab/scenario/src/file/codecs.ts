@@ -14,6 +14,14 @@ export type Field<A> = t.Type<A, unknown> & Readonly<{ schema: JsonSchema }>
 
 export const field = <A>(codec: t.Type<A, unknown>, schema: JsonSchema): Field<A> => Object.assign(codec, { schema })
 
+/** Describes a key for editors and the manual. The description of its value becomes the schema's title. */
+export const described = <A>(description: string, { name, is, validate, encode, schema }: Field<A>): Field<A> =>
+  field(new t.Type(name, is, validate, encode), {
+    ...schema,
+    ...('description' in schema && { title: schema['description'] }),
+    description,
+  })
+
 /** Returns a validation error. The message must not quote the value, except for a misspelled keyword. */
 const refused = (value: unknown, context: t.Context, message: string): t.Validation<never> =>
   t.failure(value, context, message)
@@ -112,6 +120,16 @@ export const word = <const Word extends string>(what: string, words: ReadonlyArr
     ),
     { enum: words, description: what },
   )
+
+/** Like `word`, with a description of each keyword. */
+export const describedWord = <Word extends string>(
+  what: string,
+  descriptions: Readonly<Record<Word, string>>,
+): Field<Word> =>
+  field(word(what, Object.keys(descriptions) as Word[]), {
+    anyOf: Object.entries(descriptions).map(([key, description]) => ({ const: key, description })),
+    description: what,
+  })
 
 export const at = (context: t.Context, key: string, actual: unknown): t.Context =>
   t.appendContext(context, key, t.unknown, actual)

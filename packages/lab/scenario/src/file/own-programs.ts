@@ -1,6 +1,6 @@
 import type * as t from 'io-ts'
 import { isObject, shellWord } from '@hsmlab/base'
-import { count, duration, type Field, flag, form, object, text, word, written } from './codecs.ts'
+import { count, described, duration, type Field, flag, form, object, text, word, written } from './codecs.ts'
 
 /** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which run without a shell. */
 export type Command = string | readonly [string, ...string[]]
@@ -50,18 +50,19 @@ const headers = written(
 
 /** The settings of a client of the kind `http`. */
 export const REQUEST = {
-  url,
-  method: word('method', ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE']),
-  headers,
-  body: text,
+  url: described('The URL of a request. "$PORT" stands for the port of the program.', url),
+  method: described(
+    'Default: GET, or POST if there is a body.',
+    word('method', ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE']),
+  ),
+  headers: described('The headers of a request.', headers),
+  body: described('The body of a request.', text),
 }
 
 /** How the user's deployment configures its client. */
 export const DEPLOYMENT = {
-  /** Runs once, as when an image is built. */
-  configure: command,
-  /** That command runs again before each start of the program. */
-  reconfigure: flag,
+  configure: described('Configures the client once, as when an image is built.', command),
+  reconfigure: described('Repeats "configure" before each start of the program.', flag),
 }
 
 /** The default time limit of a command or a request. */
@@ -73,8 +74,28 @@ const service = written('the name of a service in a compose file', form(SERVICE)
   typeof value === 'string' && SERVICE.test(value) ? value : undefined,
 )
 
-export const ready = object('ready', {}, { url, port: count(1, 65_535), output: text, within: duration })
+export const ready = object(
+  'ready',
+  {},
+  {
+    url: described('This URL must succeed.', url),
+    port: described('This port must be open.', count(1, 65_535)),
+    output: described('A line of output must contain this text.', text),
+    within: described('The time limit. Default: 30s.', duration),
+  },
+)
 export type ReadyConditions = t.TypeOf<typeof ready>
 
-/** A command or a container that runs for the duration of the load. The program is ready when every condition in `ready` holds. */
-export const program = object('program', {}, { command, service, ready })
+/** A command or a container that runs for the duration of the load. */
+export const program = object(
+  'program',
+  {},
+  {
+    command: described('Starts the server, which gets a free port in PORT.', command),
+    service: described(
+      'With --docker: your container. hsmlab starts it if it is stopped, and afterwards returns it to its previous state.',
+      service,
+    ),
+    ready: described('The program is ready when all these conditions hold.', ready),
+  },
+)

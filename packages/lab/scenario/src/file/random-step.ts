@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { faultNamesWith } from '@hsmlab/operator-api'
-import { count, duration, type Field, field, listOf, object, word } from './codecs.ts'
+import { count, described, duration, type Field, field, listOf, object, word } from './codecs.ts'
 
 /** Faults of single calls are left to the search, which tries them all. */
 export const RANDOM_FAULTS = faultNamesWith('isRandom', true)
@@ -30,6 +30,23 @@ const random: Field<'all' | ReadonlyArray<RandomFault>> = field(
   { anyOf: [{ type: 'string' }, { ...kinds.schema, minItems: 1 }], description: KINDS },
 )
 
-/** `every`: the mean time between two faults. `overlap`: how many of them may be active at once. */
-export const randomFaults = object('random', { random }, { every: duration, overlap: count(1, 10) })
+export const randomFaults = object(
+  'random',
+  {
+    random: described(
+      'The faults to choose from, until the end or as long as "for" says. Those that the instance does not support are left out. "all" kills or restarts the client proxy at least once, if it can.',
+      random,
+    ),
+  },
+  {
+    every: described(
+      `The mean time between two faults. A fault lasts from a third of this to twice as long. Default: ${EVERY_MILLIS / 1000}s.`,
+      duration,
+    ),
+    overlap: described(
+      `How many faults may be active at once. A zone or a service has one at a time. Default: ${OVERLAP}.`,
+      count(1, 10),
+    ),
+  },
+)
 export type RandomFaults = t.TypeOf<typeof randomFaults>

@@ -4,7 +4,21 @@ import { closest, isObject } from '@hsmlab/base'
 import { faultKind, faultNames, type FaultParam, isFaultName, paramSchema, readFault } from '@hsmlab/operator-api'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
 import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
-import { at, duration, type Field, field, flag, type JsonSchema, name, object, text, username, word } from './codecs.ts'
+import {
+  at,
+  described,
+  duration,
+  type Field,
+  field,
+  flag,
+  type JsonSchema,
+  name,
+  object,
+  schemasOf,
+  text,
+  username,
+  word,
+} from './codecs.ts'
 import { exploreStep } from './explore-step.ts'
 import { command } from './own-programs.ts'
 import { withExamplePlaces } from './places.ts'
@@ -45,32 +59,86 @@ const expect = { expect: expected }
 
 /** The actions, by the value of `do`. */
 export const ACTIONS = {
-  'create-key': object('create-key', { key: name }, { type: word('type of key', KEY_TYPES), session: flag, ...expect }),
-  'delete-key': object('delete-key', { key: name }, expect),
-  sign: object('sign', { key: name }, expect),
-  decrypt: object('decrypt', { key: name }, expect),
-  'create-user': object('create-user', { user: username }, { role: word('role', ROLES), ...expect }),
-  'delete-user': object('delete-user', { user: username }, { role: word('role', ROLES), ...expect }),
-  'set-password': object('set-password', { user: username }, { role: word('role', ROLES), ...expect }),
-  'lock-out': object('lock-out', { user: username }, { role: word('role', ROLES), ...expect }),
-  'log-in': object('log-in', { user: username }, { role: word('role', ROLES), ...expect }),
-  'log-out': object('log-out', { user: username }, expect),
-  'connect-key-store': object('connect-key-store', {}, expect),
-  'disconnect-key-store': object('disconnect-key-store', {}, expect),
-  'start-database': object('start-database', {}, expect),
-  'check-rows': object('check-rows', {}, expect),
-  'create-hsm': object('create-hsm', { zone: text }, expect),
-  'delete-hsm': object('delete-hsm', { hsm: text }, expect),
-  'create-cluster': object('create-cluster', {}, {}),
-  'finish-cluster': object('finish-cluster', {}, {}),
-  'delete-cluster': object('delete-cluster', {}, {}),
-  'restore-cluster': object('restore-cluster', { before: name }, {}),
-  'pause-load': object('pause-load', {}, {}),
-  'resume-load': object('resume-load', {}, {}),
-  restart: object('restart', {}, expect),
-  run: object('run', { command }, { timeout: duration, ...expect }),
-  explore: exploreStep,
-  'wait-until-agreed': object('wait-until-agreed', {}, { within: duration }),
+  'create-key': described(
+    'Creates a key, by default of the type aes. A session key lasts until it is deleted or the load ends.',
+    object('create-key', { key: name }, { type: word('type of key', KEY_TYPES), session: flag, ...expect }),
+  ),
+  'delete-key': described(
+    'Deletes a key. A KMS key is deleted only from the HSMs, and its key store is disconnected meanwhile.',
+    object('delete-key', { key: name }, expect),
+  ),
+  sign: described('Signs with the key.', object('sign', { key: name }, expect)),
+  decrypt: described(
+    'Lets KMS decrypt data that was encrypted when this "kms" key was created.',
+    object('decrypt', { key: name }, expect),
+  ),
+  'create-user': described(
+    'Creates a user, by default a crypto-user.',
+    object('create-user', { user: username }, { role: word('role', ROLES), ...expect }),
+  ),
+  'delete-user': described(
+    'Deletes a user.',
+    object('delete-user', { user: username }, { role: word('role', ROLES), ...expect }),
+  ),
+  'set-password': described(
+    "An admin changes the user's password.",
+    object('set-password', { user: username }, { role: word('role', ROLES), ...expect }),
+  ),
+  'lock-out': described(
+    'Tries wrong passwords until the HSMs lock the user out.',
+    object('lock-out', { user: username }, { role: word('role', ROLES), ...expect }),
+  ),
+  'log-in': described(
+    'A program logs in, and stays logged in until "log-out".',
+    object('log-in', { user: username }, { role: word('role', ROLES), ...expect }),
+  ),
+  'log-out': described('Ends the login of "log-in".', object('log-out', { user: username }, expect)),
+  'connect-key-store': described(
+    'Creates the KMS key store if there is none, gives KMS any new password of kmsuser, and connects the store.',
+    object('connect-key-store', {}, expect),
+  ),
+  'disconnect-key-store': described('Disconnects the KMS key store.', object('disconnect-key-store', {}, expect)),
+  'start-database': described(
+    'Starts the database of "write-rows", and waits until it is available.',
+    object('start-database', {}, expect),
+  ),
+  'check-rows': described('Checks that every committed row exists.', object('check-rows', {}, expect)),
+  'create-hsm': described('Calls CreateHsm.', object('create-hsm', { zone: text }, expect)),
+  'delete-hsm': described('Calls DeleteHsm.', object('delete-hsm', { hsm: text }, expect)),
+  'create-cluster': described('Calls CreateCluster.', object('create-cluster', {}, {})),
+  'finish-cluster': described(
+    'Initializes and activates the cluster, and creates its users and an HSM in each zone.',
+    object('finish-cluster', {}, {}),
+  ),
+  'delete-cluster': described(
+    'Calls DeleteHsm for each HSM, and then DeleteCluster.',
+    object('delete-cluster', {}, {}),
+  ),
+  'restore-cluster': described(
+    'Replaces the cluster by the newest backup that is older than the KMS key "before".',
+    object('restore-cluster', { before: name }, {}),
+  ),
+  'pause-load': described(
+    'Waits for the calls in progress, and starts no more. The pause counts for "longestPause", but not for "successRate".',
+    object('pause-load', {}, {}),
+  ),
+  'resume-load': described('Ends that pause.', object('resume-load', {}, {})),
+  restart: described(
+    'Restarts the "program" with a new PORT, and each built-in client, with a new key unless it has "key". The load pauses meanwhile.',
+    object('restart', {}, expect),
+  ),
+  run: described(
+    'Runs the command until it exits, by default for at most 60s.',
+    object('run', { command }, { timeout: duration, ...expect }),
+  ),
+  explore: described(
+    'Repeats one run of "hsmlab chaos explore", which writes this step for each finding.',
+    exploreStep,
+  ),
+  'wait-until-agreed': described(
+    'Waits until all HSMs are ACTIVE and hold the same keys, by default for at most 60s.',
+    object('wait-until-agreed', {}, { within: duration }),
+  ),
 } as const
 export type ActionName = keyof typeof ACTIONS
 type ActionOf<N extends ActionName> = Readonly<{ do: N }> & t.TypeOf<(typeof ACTIONS)[N]>
@@ -170,7 +238,15 @@ const codec = new t.Type<Step, unknown>(
 )
 
 /** The keys that several kinds of steps share. `variant` refers to them with `true`. */
-const COMMON = { at: duration.schema, name: name.schema, for: duration.schema, expect: expected.schema }
+const COMMON = schemasOf({
+  at: described('The time of the step, from the start of the load.', duration),
+  name: described('Lets a later step or an assertion refer to this step.', name),
+  for: described('Heals the fault after this time.', duration),
+  expect: described(
+    'The result that an action must have: "ok" by default, "failure", "anything", or a code such as CKR_FUNCTION_FAILED or KMSInvalidStateException. A timeout does not count as a failure.',
+    expected,
+  ),
+})
 
 /** The schema of a step whose member `kind` is `word`. */
 const variant = (
@@ -213,20 +289,21 @@ const actionVariant = (own: ActionName): JsonSchema => {
   )
 }
 
-const described = (own: (typeof faultNames)[number]): JsonSchema => ({
-  const: own,
-  description: faultKind(own).summary,
-})
-
 /** One step of the timeline. The schema first lists the faults and actions, and then the keys that each of them allows. */
 export const step: Field<Step> = field(codec, {
   type: 'object',
   properties: {
     ...COMMON,
-    fault: { anyOf: faultNames.map(described) },
-    heal: { ...name.schema, description: 'the name of a step, or all' },
-    do: { enum: ACTION_NAMES },
-    random: { description: 'all, or a list of faults' },
+    fault: {
+      anyOf: faultNames.map((own) => ({ const: own, description: faultKind(own).summary })),
+      description: 'Injects this fault. Its options are further keys of the step.',
+    },
+    heal: described('Heals the fault of the step with this name, or "all".', name).schema,
+    do: {
+      anyOf: ACTION_NAMES.map((own) => ({ const: own, description: ACTIONS[own].schema['description'] })),
+      description: 'Performs this action.',
+    },
+    random: { description: 'Injects random faults.' },
   },
   required: ['at'],
   oneOf: KINDS.map((kind) => ({ required: [kind] })),

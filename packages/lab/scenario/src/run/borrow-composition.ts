@@ -59,7 +59,7 @@ export const borrow = async (
   if (E.isLeft(status)) return status
   const [[cluster], [fault]] = [status.right.clusters, status.right.faults]
   if (cluster === undefined || cluster.hsms.length === 0)
-    return notRun(`The composition has no cluster with an HSM. See: ${hsmlab} status`)
+    return notRun(`The Compose project has no cluster with an HSM. See: ${hsmlab} status`)
   if (isExclusive && fault !== undefined)
     return notRun(`The fault ${fault.text} is active. End it with: ${hsmlab} chaos heal`)
   const stored = await byDocker(async () => {
@@ -116,6 +116,6 @@ export const restore = async (lender: Lender, point: RestorePoint): AsyncResult<
   return failure === undefined
     ? byDocker(() => removeRestorePoint(composition))
     : notRun(
-        `The composition is not as it was before. ${failure.left.message}\nThe next run tries again. ${discardHint(composition)}`,
+        `The Compose project is not as it was before. ${failure.left.message}\nThe next run tries again. ${discardHint(composition)}`,
       )
 }

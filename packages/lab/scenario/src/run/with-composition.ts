@@ -183,7 +183,7 @@ export const withComposition = async <A>(
       const healthy = await faults.untilHealthy()
       const checked = E.isLeft(healthy)
         ? healthy
-        : await admit(around(lender.instance), `the composition ${composition.project}`)
+        : await admit(around(lender.instance), `the Compose project ${composition.project}`)
       if (E.isLeft(checked)) return checked
       const done = recipe && (await (setup ??= runSetupCommands(recipe, lender.instance, variables, signal)))
       return done !== undefined && E.isLeft(done) ? done : lend(connected.right, lender, loan)

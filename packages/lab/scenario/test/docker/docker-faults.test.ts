@@ -137,8 +137,8 @@ test('a composition is selected by name, data folder or nearest folder, and an a
   t.is(await found({ folder: '/lab/example' }), 'example')
   t.is(await found({ folder: '/lab/example', data: '/data' }), 'root')
   t.is(await found({ folder: '/twice', project: 'two' }), 'two')
-  t.regex(await found({ folder: '/twice' }), /^Several compositions run in \/twice: one .* COMPOSE_PROJECT_NAME/)
-  t.regex(await found({ folder: '/laboratory' }), /^No composition .* docker compose up[^]* root in \/lab,/)
+  t.regex(await found({ folder: '/twice' }), /^Several Compose projects run in \/twice: one .* COMPOSE_PROJECT_NAME/)
+  t.regex(await found({ folder: '/laboratory' }), /^No Compose project .* docker compose up[^]* root in \/lab,/)
 })
 
 test('in another home Region, a zone is mapped to its containers by its position', async (t) => {

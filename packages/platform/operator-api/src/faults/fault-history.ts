@@ -128,6 +128,6 @@ export const SOURCE_LABELS: Readonly<Record<FaultSource, string>> = {
   kit: 'a test kit',
   scenario: 'a scenario',
   docker: 'a scenario through Docker',
-  search: 'the search',
+  search: 'chaos explore',
   bench: 'the benchmark',
 }

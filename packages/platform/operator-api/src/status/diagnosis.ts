@@ -5,16 +5,19 @@ import { NatsConnection } from './observation.ts'
 import { OpenFiles } from './open-files.ts'
 import { DiskUsage } from './warnings.ts'
 
-/** The state of a service, a NATS server or an HSM. docs/reference/status.md defines each one. */
+/** The state of a service, a NATS server or an HSM. Each value is the meaning that the manual shows. */
 export const ComponentState = t.keyof({
-  ok: null,
-  down: null,
-  paused: null,
-  silent: null,
-  'cut-off': null,
-  impaired: null,
-  waiting: null,
-  unknown: null,
+  ok: 'No observation shows a problem.',
+  down: 'The service has closed its link to the operator, as a process does when it exits. Or the HSM node reports that the HSM or the zone is off.',
+  paused: 'The service reports that "hsmlab chaos" holds its work.',
+  silent:
+    'Printed as "no answer". A paused process, an overloaded one, a lost host and a stopped NATS server look alike.',
+  'cut-off': 'The component runs, but cannot reach others that reach each other.',
+  impaired:
+    'The component runs, but lacks some connections or networks, or cannot write a log. A NATS server cannot keep the event feed, or may be losing packets.',
+  waiting:
+    'The component waits for another one, such as NATS. It is not the cause, but a fault of its own may be hidden.',
+  unknown: 'No observer can see the component.',
 })
 export type ComponentState = t.TypeOf<typeof ComponentState>
 

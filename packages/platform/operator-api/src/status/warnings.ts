@@ -21,17 +21,23 @@ export const DiskUsage = t.exact(
 )
 export type DiskUsage = t.TypeOf<typeof DiskUsage>
 
+/** The kinds of warnings, with their causes. */
+export const WARNING_KINDS = {
+  disk: 'The disk of a data folder is nearly full, because the history only grows. On a full disk, HSMs stop and hsmlab cannot start.',
+  inodes: 'The disk has few free inodes. Each file and S3 object takes one.',
+  'open-files': 'A process is near its limit of open files, at which it refuses new connections. Raise "ulimit -n".',
+  'key-handles':
+    'An HSM creates at most 16.7 million keys, including session keys, and then returns CKR_DEVICE_MEMORY. "hsmlab chaos replace-hsm" keeps its token keys.',
+  'deleted-keys':
+    'A backup of 128 MiB has room for about 775,000 deleted token keys. Without backups, HSMs cannot be added, replaced or deleted.',
+  'rolled-back': 'An HSM runs on an older copy of its folder, so its audit records are not collected.',
+  'log-removed':
+    'The folder of an open log was removed or moved. Its data is lost at the next stop, and "hsmlab save" cannot save it.',
+}
+
 /** A limit that is near or reached, or another problem that stops no call yet. `subject` is a service, an HSM or a cluster. `summary` has a few words, and `text` whole sentences. */
 const LimitWarning = t.strict({
-  kind: t.keyof({
-    disk: null,
-    inodes: null,
-    'open-files': null,
-    'key-handles': null,
-    'deleted-keys': null,
-    'rolled-back': null,
-    'log-removed': null,
-  }),
+  kind: t.keyof(WARNING_KINDS),
   subject: t.string,
   summary: t.string,
   text: t.string,
