@@ -1,5 +1,5 @@
 # hsmlab as containers: a NATS server and an HSM node in each of three Availability Zones; controller, AWS endpoint, audit
-# sink and client proxy; and the operator. docs/guides/compose.md is the manual. docker-compose 1.29 must be able to read this file.
+# sink and client proxy; and the operator. docs/chaos/compose.md is the manual. docker-compose 1.29 must be able to read this file.
 #
 #   docker compose up --wait
 #   docker compose exec operator hsmlab status

@@ -1,4 +1,6 @@
-# Connects a container that was written for AWS to hsmlab. docs/guides/compose.md shows how a service extends this one.
+# Connects a container that was written for AWS to hsmlab. docs/chaos/containers.md shows how a service extends this one.
+# A container that writes no settings needs only the volume `programs`, the network `programs` and a healthy `operator`.
+# Without the variables below, its AWS calls still go to AWS.
 services:
   client:
     depends_on:

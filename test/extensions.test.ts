@@ -55,6 +55,6 @@ test('every extension is reported somewhere, and is in the manual', (t) => {
     .map(read)
   for (const name of new Set([...names, ...EXTENSIONS])) {
     const report = new RegExp(`(?:noteExtension\\(|byCopySwitch\\(session, )'${name}'`)
-    t.true(sources.some((text) => report.test(text)) && read('docs/reference/profile.md').includes(`\`${name}\``), name)
+    t.true(sources.some((text) => report.test(text)) && read('docs/appendix/explore.md').includes(`\`${name}\``), name)
   }
 })

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The override file sources this script before a user's entrypoint (docs/guides/compose.md).
+# The override file sources this script before a user's entrypoint (docs/chaos/containers.md).
 sh /opt/cloudhsm/check-mounts || exit
 [ ! -e /opt/cloudhsm/lib/hsmlab/check-processor ] || . /opt/cloudhsm/lib/hsmlab/check-processor
 

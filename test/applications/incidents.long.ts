@@ -2,7 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import { homeWith, runIncidents, withoutCounts } from '../own-program/incidents.ts'
 import { hasTools, type ToolName } from '../support/tools.ts'
 
-/** docs/guides/incidents.md summarizes these results. */
+/** docs/chaos/incidents.md summarizes these results. */
 const NGINX = `\
 Incident                                         Result    Effect                      Fix
 All connections break between two calls          survived

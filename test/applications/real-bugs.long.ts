@@ -7,7 +7,7 @@ import { root } from '../support/repository.ts'
 import { APPLICATIONS, findTool, hasTools, type ToolName } from '../support/tools.ts'
 
 /**
- * Repeats the bugs that docs/reference/real-bugs.md lists. The search must find each, and the same fault must show it without the search. The searches
+ * Repeats the bugs that docs/explore/real-bugs.md lists. The search must find each, and the same fault must show it without the search. The searches
  * are narrowed to save time. The folder `searched` has the commands of each program.
  */
 

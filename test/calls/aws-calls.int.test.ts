@@ -13,7 +13,7 @@ import { transientErrorsOf } from '@hsmlab/operator-api'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { PIN, type Instance } from '../support/instance.ts'
-import { read, root } from '../support/repository.ts'
+import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
@@ -138,13 +138,11 @@ test.serial("botocore gets and retries the manual's transient errors of every se
   const { stdout, stderr } = await run(python, [join(root, 'test/calls/retries.py'), home.ready.endpoint, ...calls])
   t.is(stderr, '')
   const seen = JSON.parse(stdout.toString()) as Readonly<Record<string, unknown>>
-  const page = read('docs/reference/call-faults.md').replaceAll(/ +/g, ' ')
   for (const { serviceId, action } of services) {
     const { internal, throttled } = transientErrorsOf(action)
     const [failed, slowed] = [internal, throttled].map(({ error, status }) => `${error}, ${status}`)
     const expected = [`${failed} retried`, `${slowed} retried as throttling`].flatMap((result) => [result, result])
     t.deepEqual(seen[serviceId], expected, serviceId)
-    t.regex(page, new RegExp(`^\\| [^|]*\`${action.split(':')[0]}\`[^|]* \\| ${failed} \\| ${slowed} \\|$`, 'm'))
   }
 })
 

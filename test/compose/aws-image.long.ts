@@ -77,7 +77,7 @@ test('a Java image for AWS survives the incidents behind a proxy, and each conta
   t.regex(await runPacked('', { ...withoutShell, ...javaClient }), /signed with \[tool, jdk, line]/)
 
   await writeFile(join(folder, 'real-ca.crt'), rootCertificates[0] ?? '')
-  await type(commandsUnder('docs/reference/containers.md', 'Mounted files'))
+  await type(commandsUnder('docs/chaos/containers.md', 'Mounted files'))
   const allClients = `cd /opt/cloudhsm; for tool in jce pkcs11 cli; do bin/configure-$$tool --cluster-id $$(cat cluster-id); done
     set +e; ${SIGN} /packed/shaded.jar 2>&1 | grep -E '^(signed|Exception)'; ${LOGIN}; bin/cloudhsm-cli user list`
   const mounting = (file: string) => ({ volumes: [`./${file}:/opt/cloudhsm/etc/customerCA.crt:ro`] })

@@ -20,7 +20,7 @@ test.serial('docker compose up --wait succeeds while every core is busy', async 
 })
 
 const GUIDE = 'docs/guides/backups.md'
-const PAGE = 'docs/reference/containers.md'
+const PAGE = 'docs/chaos/compose.md'
 const VERIFY = 'docker compose exec -T operator hsmlab audit verify || echo "exit $?"'
 const OLD_REGION = `docker compose stop operator region
 docker compose run --rm -T instance sh -c 'rm -r /services/region/* && tar -C /tmp -x && cp -R /tmp/services/region/* /services/region' < backup.tar

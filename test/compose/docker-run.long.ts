@@ -40,7 +40,7 @@ test('docker run gives the same results as a process on the host, and leaves no 
     t.log(output)
     return [...new Set(output.match(/(?<=\()[a-z-]+\/[^\s)]+|^status \d+$/gm))].join(' ')
   }
-  const [job = '', server = ''] = read('docs/guides/search.md').match(/^hsmlab .* docker run .*$/gm) ?? []
+  const [job = '', server = ''] = read('docs/explore/programs.md').match(/^hsmlab .* docker run .*$/gm) ?? []
   const search = job.replace(' -- ', ' --jobs 2 --only crash --only race -- ')
   const restart = server.replace('incidents', 'mass-start')
   const cases = [

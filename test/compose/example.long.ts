@@ -68,7 +68,7 @@ test('in examples/compose, the signer outlasts lost zones, and the incidents giv
   const red = await type(`${careless} || echo "exit $?"`)
   t.regex(red, /before a run that did not finish[^]*cannot read the container's files[^]*exit 1\n/)
   const [table = 'no table'] = /^Incident {2}[^]*?\n(?=\n)/m.exec(red) ?? []
-  t.true(withoutCounts(read('docs/guides/incidents.md')).includes(withoutCounts(table)), red)
+  t.true(withoutCounts(read('docs/chaos/incidents.md')).includes(withoutCounts(table)), red)
   t.regex(await type(careful), /10 incidents: 9 survived, 0 failed, 1 not hit/)
   t.regex(await readFile(join(folder, 'hsmlab-reports/incidents.json'), 'utf8'), /kill-az us-east-1/)
   t.is(await type(STATE), before)

@@ -10,7 +10,8 @@ import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-const PAGE = 'docs/guides/compose.md'
+const WALK_THROUGH = 'docs/chaos/README.md'
+const PAGE = 'docs/chaos/compose.md'
 const POSTGRES_BASE = 'hsmlab-test/postgres'
 
 /** Copies the files that git tracks, including uncommitted changes. */
@@ -22,7 +23,7 @@ const makeClone = async (t: ExecutionContext): Promise<string> => {
   return withStrictModes(clone)
 }
 
-test('the commands of docs/guides/compose.md need only a fresh clone and Compose v2', async (t) => {
+test('the commands of the pages about Compose need only a fresh clone and Compose v2', async (t) => {
   if (!hasTools(t, 'git', 'npm', 'aws', 'psql', 'pkcs11-tool')) return
   const credentials = {
     AWS_ACCESS_KEY_ID: '000000000000',
@@ -37,7 +38,7 @@ test('the commands of docs/guides/compose.md need only a fresh clone and Compose
   await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages: ['opensc'] })
   await type(`docker compose build --build-arg BASE_IMAGE=${DEBIAN_IMAGE} application`)
 
-  const first = await type(commandsUnder(PAGE, 'Docker Compose'))
+  const first = await type(commandsUnder(WALK_THROUGH, 'Kill a zone under Docker Compose'))
   t.regex(first, /added \d+ packages/)
   t.notRegex(first, /Pulling|of this image lacks/)
   t.regex(first, /Outage: .*us-east-1a/)
@@ -46,10 +47,10 @@ test('the commands of docs/guides/compose.md need only a fresh clone and Compose
 
   const cutOff = commandsUnder(PAGE, 'Cut off a zone').replaceAll('hsmlab_', `${basename(clone)}_`)
   t.regex(await type(cutOff), /Outage: .*cut off/)
-  t.regex(await type(commandsUnder(PAGE, 'Run scenarios by docker')), /random: PASSED/)
+  t.regex(await type(commandsUnder(WALK_THROUGH, 'Run random faults')), /random: PASSED/)
 
-  t.regex(await type(commandsUnder(PAGE, 'From the host')), /label: +application/, 'the key has outlived down')
-  t.regex(await type(commandsUnder(PAGE, 'Reach it')), /complete and unaltered/)
+  t.regex(await type(commandsUnder(PAGE, 'Connect from the host')), /label: +application/, 'the key has outlived down')
+  t.regex(await type(commandsUnder(PAGE, 'Addresses and commands')), /complete and unaltered/)
   t.is(await type('find . -type s -o -name node_modules -o -name .env -o -name .hsmlab-compose'), '')
 
   // Only this image has PostgreSQL and its libraries.

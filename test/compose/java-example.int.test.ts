@@ -9,7 +9,7 @@ const EXAMPLE = 'examples/compose/java'
 
 test("the guide shows the example's override file, and no other file of the example mentions hsmlab", (t) => {
   const [override = ''] = read(`${EXAMPLE}/compose.override.yaml`).split('    build:')
-  t.true(read('docs/guides/compose.md').includes(override.replaceAll('../../..', '../hsmlab')))
+  t.true(read('docs/chaos/containers.md').includes(override.replaceAll('../../..', '../hsmlab')))
   for (const name of ['Dockerfile', 'start.sh', 'Signer.java', 'compose.yaml'])
     t.notRegex(read(`${EXAMPLE}/${name}`), /hsmlab/i)
 })

@@ -11,7 +11,7 @@ import { read, root } from '../support/repository.ts'
 import { launch } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
-const [, OVERRIDE = ''] = /^```yaml\n(.*?)^```/ms.exec(read('docs/guides/compose.md')) ?? []
+const [, OVERRIDE = ''] = /^```yaml\n(.*?)^```/ms.exec(read('docs/chaos/containers.md')) ?? []
 const KILL_ZONE = 'docker compose kill hsm-node-us-east-1a nats-us-east-1a'
 
 test('the example of hsmlab/client signs from the host while Docker kills a zone, and from a container', async (t) => {

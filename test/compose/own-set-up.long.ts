@@ -8,7 +8,7 @@ import { commandsUnder, openTerminal } from '../support/compose/terminal.ts'
 import { read } from '../support/repository.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-const PAGE = 'docs/guides/compose.md'
+const PAGE = 'docs/chaos/compose.md'
 const firstBlock = (page: string, language: string): string =>
   new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(read(page))?.[1] ?? ''
 
@@ -36,7 +36,7 @@ test("a composition takes the user's fixtures, IAM file and switches, and enforc
   const write = (name: string, text: string) => writeFile(join(folder, name), text, { mode: 0o644 })
   const app = { image: DEBIAN_IMAGE, volumes: ['./signer.py:/signer.py:ro'] }
   await write('compose.yaml', JSON.stringify({ services: { app } }))
-  await write('compose.override.yaml', firstBlock(PAGE, 'yaml').replaceAll('../hsmlab', clone))
+  await write('compose.override.yaml', firstBlock('docs/chaos/containers.md', 'yaml').replaceAll('../hsmlab', clone))
   await write('signer.py', SIGNER)
   await write('iam.json', firstBlock('docs/guides/iam.md', 'json').replace('111122223333', '000000000000'))
   const start = commandsUnder(PAGE, 'Use your own users, keys and policies').replace(

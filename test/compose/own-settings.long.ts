@@ -10,11 +10,9 @@ import { hasTools, toolOf } from '../support/tools.ts'
 
 /** A service with the settings and mounts of a real account gets the guide's override file. The daemon's network has no way out. */
 
-const REFERENCE = read('docs/reference/containers.md')
-const firstYaml = (page: string): string => /^```yaml\n(.*?)^```/ms.exec(page)?.[1] ?? ''
-const OVERRIDE = firstYaml(read('docs/guides/compose.md'))
-const WITHOUT_MOUNTS = firstYaml(REFERENCE)
-const LINK = /Add the line `(.*?)`/.exec(REFERENCE)?.[1] ?? 'false'
+const PAGE = read('docs/chaos/containers.md')
+const [OVERRIDE = '', WITHOUT_MOUNTS = ''] = PAGE.matchAll(/^```yaml\n(.*?)^```/gms).map(([, block]) => block)
+const LINK = /Add the line `(.*?)`/.exec(PAGE)?.[1] ?? 'false'
 
 const ELSEWHERE = 'http://127.0.0.1:9'
 const OF_IMAGE = {

@@ -24,7 +24,7 @@ test.serial('a careless server fails each incident that reaches it, and a carefu
   t.deepEqual(careful.outcomes, all('survived'), careful.text)
   t.deepEqual([careless.status, careful.status], [1, 0])
   const table = withoutCounts(careless.table)
-  t.true(withoutCounts(read('docs/guides/incidents.md')).includes(table), table)
+  t.true(withoutCounts(read('docs/chaos/incidents.md')).includes(table), table)
 
   t.regex(careless.junit, /<testsuite name="incidents" tests="10" failures="9" errors="0" skipped="1"/)
   t.regex(careless.page, /The deployment has 2 HSMs, and a client that is configured once/)

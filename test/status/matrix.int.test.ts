@@ -134,7 +134,7 @@ const ROWS: Readonly<Record<string, ReadonlyArray<string>>> = {
 }
 
 test.serial("the manual's table of what still works agrees with real calls", async (t) => {
-  const page = await readFile(join(root, 'docs/reference/status.md'), 'utf8')
+  const page = await readFile(join(root, 'docs/chaos/status.md'), 'utf8')
   const lines = /^\| Killed or paused.*\n.*\n((?:\|.*\n)+)/m.exec(page)?.[1]?.trim().split('\n') ?? []
   const rows = lines.map((line) =>
     line
