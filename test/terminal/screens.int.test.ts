@@ -43,7 +43,7 @@ test('the first screens fit 80 by 24, and end with their answer', async (t) => {
   t.regex(await screen('--help'), /hsmlab help --all/)
   t.regex(await screen('status'), /\nNo outage was found\.$/)
   t.regex(await screen('audit verify'), /in 3 logs[^]*\nINTACT: no record was changed or lost\.$/)
-  t.regex(await shell('hsmlab audit verify'), /^kms .*\n[^]*\nINTACT: no record was changed or lost\.$/m)
+  t.regex(await shell('hsmlab audit verify'), /^cloudtrail-events .*\n[^]*\nINTACT: no record was changed or lost\.$/m)
   t.regex(await screen('replay --verify'), /\nReplay and live state are the same, byte for byte\.$/)
   t.notRegex(await shell('hsmlab env'), /^#/m)
 

@@ -7,6 +7,7 @@ import {
   checkProofs,
   exportLogs,
   findReference,
+  isUnusedAwsLog,
   parseReference,
   type Progress,
   type Proof,
@@ -67,8 +68,9 @@ export const auditCheckpoint = async (
   const unsigned = others.filter(E.isLeft).map(({ left }) => left.message)
   const keys = join(folder, 'keys')
   const pathText = isRemote(instance) ? (path: string): string => path : displayPath
+  const usedLogs = otherLogs.filter(({ name, records }) => !isUnusedAwsLog(name, records))
   const text = [
-    ...[...ofHsms.right, ...otherLogs].map((log) => logText(log, pathText)),
+    ...[...ofHsms.right, ...usedLogs].map((log) => logText(log, pathText)),
     ...unsigned.map((why) => `NOT SIGNED: ${why}`),
     '',
     `Keys, for hsmlab audit check --key: ${pathText(keys)}`,

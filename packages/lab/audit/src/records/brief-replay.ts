@@ -1,6 +1,6 @@
 import { countText, groupedCountText } from '@hsmlab/base'
 import type { ReplayReport, ReplayVerdict } from '../replay/verify.ts'
-import { isShown, verdictText } from '../replay/verify-text.ts'
+import { shownLogs, verdictText } from '../replay/verify-text.ts'
 import { countRows, listedTexts } from './evidence-text.ts'
 import type { AuditReport } from './verify.ts'
 
@@ -16,7 +16,7 @@ const replayedRows = (logs: ReadonlyArray<ReplayVerdict>): ReadonlyArray<readonl
 
 /** Like `replayReportText`, but the logs without a problem are only counted. A log that fails its replay fails the audit too, and is listed once. */
 export const briefReplayText = (report: ReplayReport, audit: AuditReport): string => {
-  const logs = report.logs.filter(isShown)
+  const logs = shownLogs(report)
   const failed = logs.flatMap((each) => (isReplayed(each) ? [] : verdictText(each)))
   const problems = failed.length > 0 || audit.sound ? failed : listedTexts(audit)
   return [...countRows('Replayed', replayedRows(logs)), ...(problems.length === 0 ? [] : [problems.join('\n')])].join(

@@ -2,7 +2,7 @@ import { countText } from '@hsmlab/base'
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/operator-api'
 import { gapNotes } from '../gap-notes.ts'
-import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
+import { isUnusedAwsLog, isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
 import { unlessBackup } from '../logs/original-paths.ts'
 import { readFromFolderText } from '../replay/broken-text.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
@@ -172,6 +172,16 @@ const logText = (
   return unread === undefined ? `${log}  ${countText(records, 'record')}: ${state}` : `${log}  NOT CHECKED: ${unread}`
 }
 
+/** An AWS service that was never used has no item. A repair can empty a log too, so a repaired log keeps its item. */
+const logItems = (log: string, verdict: LogVerdict, repairs: ReadonlyArray<LogRepair>): ReadonlyArray<EvidenceItem> => {
+  const { records, gaps } = verdict
+  const state = logState(log, verdict)
+  const isClean = state === 'intact' && gaps === undefined && repairs.every((each) => each.log !== log)
+  if (isClean && isUnusedAwsLog(log, records)) return []
+  const item = { state, text: logText(log, verdict, repairs), log, gaps }
+  return [state === 'intact' ? { ...item, unaltered: { kind: 'service', count: records } } : item]
+}
+
 const REPAIR_HINT = 'Stop hsmlab and restore the current files, or keep the intact records with: hsmlab repair --stop'
 
 const RESTORE_HINT =
@@ -242,13 +252,7 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     ...withFiles(report, 'backups', backupsItem(backups)),
     ...(verdicts.controller === undefined ? withFiles(report, 'controller') : []),
     ...Object.entries(verdicts).flatMap(([log, verdict]) =>
-      withFiles(report, log, {
-        state: logState(log, verdict),
-        text: logText(log, verdict, logRepairs),
-        log,
-        gaps: verdict.gaps,
-        ...(logState(log, verdict) === 'intact' && { unaltered: { kind: 'service', count: verdict.records } }),
-      }),
+      withFiles(report, log, ...logItems(log, verdict, logRepairs)),
     ),
     ...itemsOf(
       'intact',

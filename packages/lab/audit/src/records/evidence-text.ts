@@ -10,7 +10,7 @@ import type { AuditReport } from './verify.ts'
 const GAPS_LISTED_MAX = 3
 
 const OLDER_COPY =
-  'An older copy of the data folder, or of a part of it, can pass this check too. To detect such a swap, keep a checkpoint elsewhere: hsmlab audit checkpoint --help'
+  'An older copy of the data folder, or of a part of it, can pass this check too. To detect such a swap, keep a signed checkpoint elsewhere: hsmlab audit checkpoint --help'
 
 const KINDS: Readonly<Record<EvidenceKind, readonly [title: string, unit: string]>> = {
   hsm: ['Audit logs of HSMs', 'record'],

@@ -1,4 +1,5 @@
 import { countText } from '@hsmlab/base'
+import { isUnusedAwsLog } from '../logs/log-identity.ts'
 import { brokenText, readFromFolderText } from './broken-text.ts'
 import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
 
@@ -19,12 +20,21 @@ export const verdictText = (verdict: ReplayVerdict): string => {
   }
 }
 
-/** The intact log of a restore's temporary clone is only in the JSON. */
-export const isShown = (verdict: ReplayVerdict): boolean => !('isOfRemovedClone' in verdict)
+/**
+ * Only the JSON has the intact logs of a restore's temporary clone, and of AWS services that were never used. While hsmlab runs,
+ * `unchecked` means that a service did not answer, so its log is shown even if it is empty.
+ */
+export const shownLogs = ({ logs, compared }: ReplayReport): ReadonlyArray<ReplayVerdict> =>
+  logs.filter((verdict) => {
+    if (verdict.state !== 'same' && verdict.state !== 'unchecked') return true
+    const hasPassed = verdict.state === 'same' || !compared
+    return verdict.isOfRemovedClone !== true && !(hasPassed && isUnusedAwsLog(verdict.log, verdict.records))
+  })
 
 /** The result of `replay --verify` for all logs together, in one line. */
-export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): string => {
-  const logs = all.filter(isShown)
+export const replaySummary = (report: ReplayReport): string => {
+  const { compared, evidence } = report
+  const logs = shownLogs(report)
   const count = (state: ReplayVerdict['state']): number => logs.filter((verdict) => verdict.state === state).length
   const [different, broken, gone] = [count('different'), count('broken'), count('gone')]
   const unchecked = logs.filter(({ state, log }) => state === 'unchecked' && log.startsWith('hsm-')).length
@@ -61,7 +71,7 @@ export const replayVerdict = (report: ReplayReport): string =>
 /** One line for each log, and then the evidence. `replayVerdict` follows it. */
 export const replayReportText = (report: ReplayReport): string =>
   [
-    ...report.logs.filter(isShown).map(verdictText),
+    ...shownLogs(report).map(verdictText),
     ...(report.readFromFolder ?? []).map(readFromFolderText),
     ...(report.evidence?.lines ?? []),
   ].join('\n')
