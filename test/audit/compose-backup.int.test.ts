@@ -96,7 +96,7 @@ test('every other command refuses the backup of a composition, and leaves it unc
     const args = line.split(' ').filter(Boolean)
     for (const data of ['up', 'repair', 'reset'].includes(path) ? sources : [sources[index % sources.length]!]) {
       const { status, text } = await home.hsmlab(...path.split(' '), '--data', data, ...args)
-      t.true(status === 1 && text.includes("a composition's backup") && !CHANGING_HINT.test(text), `${path}: ${text}`)
+      t.true(status === 1 && text.includes('a Compose backup') && !CHANGING_HINT.test(text), `${path}: ${text}`)
     }
   }
   t.regex((await home.hsmlab('repair', '--region-data', join(folder, 'services/region'))).text, /unpacked backup/)

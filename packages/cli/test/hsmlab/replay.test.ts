@@ -31,7 +31,7 @@ test('every form of position and reference is a point', (t) => {
 
 test('a moment is in the future only if it is ahead of the simulated clock', (t) => {
   const atMicros = (Date.now() + 7_200_000) * 1000
-  t.regex(momentText({ atMicros }), /lies 2 hours in the future/)
+  t.regex(momentText({ atMicros }), /is 2 hours in the future/)
   t.notRegex(momentText({ atMicros, aheadMicros: 8e9 }), /future/)
 })
 

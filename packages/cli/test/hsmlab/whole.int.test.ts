@@ -55,7 +55,7 @@ test('replay and audit cover a real instance in which a key was created and a zo
   await runCli(data, generate, user1)
   const [, point] = (await hsmlab(data, 'replay --key 2027')).output.split(/ +/)
   await runCli(data, ['key', 'delete', '--filter', 'attr.label=2027'], user1)
-  t.regex((await hsmlab(data, 'replay --key 2027 --at now')).output, /No cluster had this key/)
+  t.regex((await hsmlab(data, 'replay --key 2027 --at now')).output, /Neither a cluster nor KMS had this key/)
   await runCli(data, generate, user1)
   const keyAt = async (at: string) =>
     /0x\w+ {2}2027/.exec((await hsmlab(data, `replay --key 2027 --at ${at}`)).output)?.[0]

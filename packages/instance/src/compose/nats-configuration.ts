@@ -44,7 +44,7 @@ export const natsConfiguration = (
   zone: AvailabilityZone,
   zones: ReadonlyArray<AvailabilityZone>,
   users: ReadonlyArray<NatsUser>,
-): string => `# Written anew before each start of the composition.
+): string => `# Rewritten before each start of the Compose project.
 server_name: ${natsServerName(zone)}
 listen: "0.0.0.0:4222"
 http: "0.0.0.0:8222"

@@ -149,7 +149,7 @@ const applySwitches = async (
 }
 
 const originOf = ({ isOneFolder }: Volumes): DataOrigin => ({
-  name: 'The composition',
+  name: 'The Compose project',
   fix: `${isOneFolder ? 'name another folder in HSMLAB_COMPOSE_DATA, and remove the volumes' : 'remove all data'} with: ${removeAll()}`,
 })
 

@@ -26,7 +26,7 @@ const copyBackup = async (backup: string, copy: string, isFile: boolean): Promis
   if (failure.isUnwritable === true) return notCopied(backup, failure.why)
   return {
     code: 'SavedStateUnusable',
-    message: `hsmlab cannot read ${backup}: ${failure.why}. Name a data folder, a file that hsmlab save has written, or the archive of a composition.`,
+    message: `hsmlab cannot read ${backup}: ${failure.why}. Name a data folder, a file that hsmlab save has written, or a Compose backup.`,
   }
 }
 

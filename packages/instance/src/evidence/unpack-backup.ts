@@ -19,7 +19,7 @@ import { MANIFEST_NAME } from '../saved-state/manifest.ts'
 import { entryProblem, manifestIn, stateRule } from '../saved-state/unpack.ts'
 import { composeZoneOf } from '../services/compose-zone.ts'
 
-const FOREIGN = 'it is neither a file of hsmlab save nor the archive of a composition'
+const FOREIGN = 'it is neither a file of hsmlab save nor a Compose backup'
 
 /** Skipped entries count too, because they take time. The unpacked folder has no limit. */
 const ENTRIES_MAX = 200_000

@@ -72,7 +72,7 @@ export const freeHsms = async (session: Session, { plane }: BackupComparison, ne
   const clusters = clustersOf(plane, session).filter(isLiving)
   const free = hsmsMax - clusters.flatMap(hsmsOf).length
   const refuse = (message: string): never => {
-    throw new RestoreFailure('QuotaExceeded', `A restore needs a second cluster for a moment. ${message}`)
+    throw new RestoreFailure('QuotaExceeded', `A restore needs a temporary second cluster. ${message}`)
   }
   if (clusters.length >= clustersMax) refuse(`The quota of ${clustersMax} clusters is used up. Delete a cluster.`)
   if (free < needed) {

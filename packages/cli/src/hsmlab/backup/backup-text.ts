@@ -131,7 +131,7 @@ export const comparisonText = (comparison: BackupComparison, colour: Colour): st
   const basis =
     lastBackupId === undefined
       ? ''
-      : ` It ${original && isLiving(original) ? 'has no HSM' : 'is deleted'}, so its last backup ${lastBackupId} stands for it.`
+      : ` That cluster ${original && isLiving(original) ? 'has no HSM' : 'is deleted'}, so the comparison uses its last backup, ${lastBackupId}.`
   const head = [
     `${backup.backupId} was taken of ${backup.clusterId} at ${timeText(backup.takenAtMicros)} UTC${counts}.`,
     original === undefined

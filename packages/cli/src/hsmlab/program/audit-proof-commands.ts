@@ -25,6 +25,10 @@ const withPeriod = (command: Command): Command =>
     .option('--to <TIME>', 'end of the period, including its whole day, minute or second [now]', timeArgument('to'))
 
 const KEY_EXAMPLES = `
+Former names work too, but a current name takes precedence. NAME may also be a
+snapshot, a log group, or s3://BUCKET for that bucket's default key. --from and
+--to filter actions and holders; attributes and dependants are the current ones.
+
 The exit code is 4 if a log cannot be read, or a record cannot be proved.
 
 Examples:
@@ -35,11 +39,27 @@ Examples:
   hsmlab audit check history.json`
 
 const USER_EXAMPLES = `
-The exit code is 4 if a log cannot be read.
+A role selects all its sessions. The exit code is 4 if a log cannot be read.
 
 Examples:
   hsmlab audit user bob --from yesterday
   hsmlab audit user role/billing --csv >billing.csv`
+
+const CHECKPOINT_HELP = `
+Keep the checkpoints where the person who runs hsmlab cannot change them. Later,
+"hsmlab audit prove --since FILE" proves that the older records are unchanged.
+The export is uncompressed: about 1 KB for each CloudTrail event.`
+
+const REPORT_HELP = `
+The page lists at most 1,000 keys, 1,000 people and 100 rows in each of their
+tables, and says what it leaves out. For a PDF, print it from your browser.
+
+Beside NAME.html, the command writes:
+  NAME-actions.csv  every action, except the calls that only read
+  NAME-holders.csv  who could use each token key in the period
+  NAME-uses.csv     the counts of uses, and the calls to KMS keys
+  NAME.csv          every audit record of every HSM, with its user and key label
+Text that a spreadsheet would treat as a formula is prefixed with an apostrophe.`
 
 /** Registers `audit key`, `user`, `checkpoint`, `prove`, `check` and `report`. */
 export const addAuditProofCommands = (audit: Command, { printOutcome, end, instance, io }: Context): void => {
@@ -78,6 +98,7 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, insta
       'folder for the exported logs [audit-log in the data folder]',
       textArgument(/./, 'A folder.'),
     )
+    .addHelpText('after', CHECKPOINT_HELP)
     .action(async (options: Common & Readonly<{ hsm?: HsmId; out?: string }>) => {
       const { auditCheckpoint } = await import('../audit/prove.ts')
       printOutcome(await reading((progress) => auditCheckpoint(instance(options), options, progress)), options)
@@ -118,6 +139,7 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, insta
   )
     .option('--key <NAME>', "report only this key's history")
     .option('--out <FILE>', 'file for the HTML report [audit-FROM-to-TO.html, or audit-key-NAME.html]')
+    .addHelpText('after', REPORT_HELP)
     .action(async (options: Common & ReportOptions) => {
       const { auditReport } = await import('../audit/report.ts')
       printOutcome(await reading((progress) => auditReport(instance(options), options, progress)), options)

@@ -7,7 +7,8 @@ A POINT is a time, a position or a reference:
   2h, yesterday, 2026-05-17T09:00   a time, in UTC unless it has an offset
   09:00+02:00                       a local time, with its offset
   hsm-abcdefghijk:120, kms:7        a position, as "hsmlab events" prints it
-  hsm-abcdefghijk/18, cloudtrail/7  a reference, as "hsmlab audit" prints it`
+  hsm-abcdefghijk/18, cloudtrail/7  a reference, as "hsmlab audit" prints it
+"hsmlab audit --help" lists all formats of times.`
 
 const HELP = `
 The columns are the time in UTC, the source, and what happened. The source is
@@ -15,6 +16,10 @@ the zone of an HSM, a service, FAULT for a fault that was injected, or OUTAGE
 for its observed effect. In a pipe, each event is one line, which also has its
 position and its type. --json prints one event per line, with its data and
 its cursor. No output contains key material or a password hash.
+
+Notes go to standard error. If a selected log is missing, outdated or damaged,
+a note starts with INCOMPLETE, and the exit code is 1 unless its HSM has left
+the cluster. With --follow, the exit code is 3 if hsmlab is not running.
 ${POINTS_HELP}
 
 Examples:
@@ -41,7 +46,7 @@ export const addEventsCommand = (program: Command, context: Context): Command =>
       'list only these logs: controller, kms, an HSM id, a zone, hsm for all HSMs, and so on',
       listArgument,
     )
-    .option('--type <TYPES>', 'list only these types, such as KeyGenerated,KeyDeleted', listArgument)
+    .option('--type <TYPES>', 'list only these types, even routine ones, such as KeyGenerated,KeyDeleted', listArgument)
     .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN')
     .option('--from <POINT>', 'start at this point')
     .option('--to <POINT>', 'end at this point, including its whole day, minute or second')

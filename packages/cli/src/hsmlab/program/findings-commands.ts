@@ -17,12 +17,28 @@ const FINDINGS_HELP = `
 Each line of the --accepted file is a rule, RULE/NAME, or the id of a finding,
 and may end with a comment:
   extractable-key/backup-*   # these keys are exported to the second site
+After the rule, * matches any text and ? one character. An unknown rule is an
+error. A line that matches nothing is reported, and is "stale" in --json.
+
+Before you run a suggested fix, load the variables of "hsmlab env", and set
+PASSWORD. Some fixes also need NEW_PASSWORD, or a file in KEY_MATERIAL.
+
+SARIF leaves out accepted findings. A finding whose severity differs from its
+rule's has a rule id such as once-extractable-key.low; accept it without .low.
 
 Exit codes:
   0  no finding reaches the severity of --fail-on
   1  a log or file cannot be read, evidence is lost, or discarded history was
      not evaluated
   4  a finding reaches that severity`
+
+const INVENTORY_HELP = `
+The list has the token keys of all active clusters, and the KMS keys of all
+accounts and Regions. "breaks" marks RSA and elliptic curves, including Ed25519.
+The size of an ML-DSA or ML-KEM key is that of its public key.
+
+CycloneDX has no key material. The owner, the last use and the quantum risk are
+properties with the prefix "hsmlab:".`
 
 /** `audit findings` and `audit inventory`. */
 export const addFindingsCommands = (audit: Command, context: Context): void => {
@@ -55,6 +71,7 @@ export const addFindingsCommands = (audit: Command, context: Context): void => {
   commandUnder(audit, 'inventory', 'List all keys with their algorithm, age, owner, last use and quantum risk')
     .option('--at <PLACE>', AT)
     .option('--cyclonedx [FILE]', 'also write CycloneDX 1.6 to this file; without FILE, print only CycloneDX')
+    .addHelpText('after', INVENTORY_HELP)
     .action(async (options: Common & InventoryFlags) => {
       const { auditInventory } = await import('../audit/inventory.ts')
       printOutcome(await auditInventory(instance(options), options, context), options)

@@ -48,6 +48,9 @@ const REPLAY_HELP = `
 The state is rebuilt from the event logs, so hsmlab may be stopped. The row of
 an HSM has its zone, its id with the number of events replayed, its address and
 its state. All printed times are in UTC.
+
+The exit code is 1 if a log that the result needs cannot be read, or if --verify
+fails. --diff exits with 0 whether or not anything has changed.
 ${POINTS_HELP}
 
 Examples:
@@ -57,9 +60,22 @@ Examples:
   hsmlab replay --verify                check that the logs give the live state`
 
 const AUDIT_HELP = `
-All times are in UTC. A reference such as hsm-abcdefghijk/18 names the record
-that an action comes from. To see what happened in order of time, use
-"hsmlab events".
+A reference such as hsm-abcdefghijk/18 names the record that an action comes
+from. To see what happened in order of time, use "hsmlab events".
+
+All times are in UTC, unless you add an offset such as +02:00. A TIME is:
+  a day             2026-05-17, today, yesterday, tuesday (the most recent one)
+  a time            2026-05-17T09:00:05.250Z, 09:00, "yesterday 14:00"
+  relative to now   now, 2h, "3 days ago"; write a month as 30d
+  Unix time         10, 13 or 16 digits: seconds, milliseconds or microseconds
+  from CloudTrail   "May 17, 2026, 9:00:05 AM", 20260517T0900Z
+  from an HSM       "05/17/26 09:00:05.250000", usecs:1779008405250000
+--to includes the whole day, minute or second that it names. So does --at, but
+a date alone means the start of that day.
+
+After "hsmlab clock forward", times are on the simulated clock, and JSON has its
+offset in aheadMicros. The signed records of "show" and "tail", and times that
+you type in their format, stay on the machine's clock.
 
 Examples:
   hsmlab audit key orders             who created, changed and used a key
@@ -73,7 +89,9 @@ The last line is the verdict:
   UNALTERED, WITH GAPS  a service could not record for a while, as after a kill;
                         changes to keys and users are complete (exit code 0)
   NOT INTACT            records were changed or lost (exit code 4)
-  NOT CHECKED           a log or file could not be read (exit code 4)`
+  NOT CHECKED           a log or file could not be read (exit code 4)
+
+Only --json lists the empty logs of AWS services that were never used.`
 
 const USUAL_NAMES = { from: 'since', to: 'until', lines: 'tail' }
 
@@ -109,7 +127,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
       ).conflicts(['verify', 'at', 'key']),
     )
     .option('--key <NAME>', 'with --at: show only this key; alone: the same as "hsmlab events --key"')
-    .option('--all', 'with --verify: list every log, instead of counts')
+    .option('--all', 'with --verify: list the logs, instead of counts')
     .addHelpText('after', REPLAY_HELP)
     .action(async (options: Common & ReplayOptions & Unfolding) => {
       const { key, at, json } = options
@@ -153,7 +171,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
       )
     })
   commandUnder(audit, 'verify', 'Find changed or lost records, backups, S3 objects and EBS blocks')
-    .option('--all', 'list every log and gap, instead of counts')
+    .option('--all', 'list the logs and all gaps, instead of counts')
     .addHelpText('after', VERIFY_HELP)
     .action(async (options: Common & Unfolding) => {
       const { auditVerify } = await import('../audit/audit.ts')

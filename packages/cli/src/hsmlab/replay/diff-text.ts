@@ -96,7 +96,7 @@ export const diffText = (
     ...gapNotes({ gaps }),
     ...uncompared.map(
       (clusterId) =>
-        `${clusterId}  NOT COMPARED: Its users and keys at one of the moments are only in logs that cannot be read. Choose another moment.`,
+        `${clusterId}  NOT COMPARED: Its users and keys at FROM or TO are only in logs that cannot be read. Choose another time.`,
     ),
     ...incompleteTexts(broken),
   ].join('\n')

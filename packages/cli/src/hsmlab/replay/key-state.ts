@@ -39,8 +39,8 @@ const identified = (state: ReplayedInstance, { arn, hsmKeys }: KeyIdentity): Key
 const viewOf = (part: KeyState, { unknown, history: { broken } }: ReplayedInstance): StateView => {
   const isKnown = unknown.length + broken.length === 0
   const absent = isKnown
-    ? 'No cluster had this key at that moment, and neither had KMS.'
-    : 'The logs that can be read do not have this key at that moment.'
+    ? 'Neither a cluster nor KMS had this key at that time.'
+    : 'The logs that can be read do not have this key at that time.'
   const sections = (): ReadonlyArray<string> => [
     ...(isEmpty(part) ? [absent] : []),
     ...(part.kmsKeys.length === 0 ? [] : [`KMS keys\n${kmsKeysText(part.kmsKeys)}`]),

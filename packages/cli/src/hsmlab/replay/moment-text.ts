@@ -24,7 +24,7 @@ export const futureNotes = (moment: UsedMoment): ReadonlyArray<string> => {
   if (!isFuture(moment)) return []
   const offset = localText(moment.atMicros).slice(-6)
   const fix = offset === '+00:00' ? '' : ` A time without an offset is in UTC. For local time, append ${offset}.`
-  return [`This moment lies ${distanceText(moment)} in the future. The logs end at the present.${fix}`]
+  return [`This time is ${distanceText(moment)} in the future. The logs end at the present.${fix}`]
 }
 
 /** The heading of a view of an earlier state. */

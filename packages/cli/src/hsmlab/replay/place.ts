@@ -10,7 +10,7 @@ import { type Edge, TIME_EXPECTED, typedTime } from '@hsmlab/audit/typed-time'
 const invalid = (text: string): E.Either<Problem, never> =>
   E.left({
     code: 'InvalidArgument',
-    message: `Invalid value ${text} for a moment. Give ${TIME_EXPECTED}; or the position of an event (hsm-abcdefghijk:120), or a reference of the audit (cloudtrail/7).`,
+    message: `Invalid value ${text} for a point in the history. Give ${TIME_EXPECTED}; or the position of an event (hsm-abcdefghijk:120), or a reference of the audit (cloudtrail/7).`,
   })
 
 const isLog = (log: string): boolean =>

@@ -92,7 +92,7 @@ const showDiff = async (
   const diff = await replayDiff(instance, from.right, to.right)
   if (E.isLeft(diff)) return diff
   const note = isSplitTime(first, second)
-    ? `\nThe date was taken for FROM, and the time for TO. For one moment, add quotes: --diff "${first} ${second}"`
+    ? `\nThe date was taken for FROM, and the time for TO. For a single time, add quotes: --diff "${first} ${second}"`
     : ''
   return E.right(
     lazyResult(

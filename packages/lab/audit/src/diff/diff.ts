@@ -113,7 +113,7 @@ export const diffIn = async (
     const [one, other] = [fromMicros, toMicros].map((micros) => isoTime(micros))
     return E.left({
       code: 'InvalidArgument',
-      message: `FROM (${one}) is later than TO (${other}). Name the earlier moment first.`,
+      message: `FROM (${one}) is later than TO (${other}). Name the earlier point first.`,
     })
   }
   const ofCalls = (await trailGaps(logs)).gaps.filter(

@@ -67,7 +67,7 @@ const changeNotes = (before: Poll | undefined, now: Poll, { isSelected }: EventR
   }
   return [
     ...(before !== undefined && before.resets !== now.resets
-      ? ['The instance was reset. Events of the last moments before the reset may be missing.']
+      ? ['The instance was reset. The last events before the reset may be missing.']
       : []),
     ...Object.entries(changes).flatMap(([title, logs]) => (logs.length === 0 ? [] : `${title}: ${logs.join(', ')}`)),
   ]

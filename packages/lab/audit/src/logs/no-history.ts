@@ -3,8 +3,7 @@ import { upCommand } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/operator-api'
 import { unlessBackup } from './original-paths.ts'
 
-const CHECK_PATH =
-  'Check the path. For an unpacked archive of a composition, name the folder that has "data" and "services".'
+const CHECK_PATH = 'Check the path. For an unpacked Compose backup, name the folder that has "data" and "services".'
 
 /** A folder with other contents may be somebody's evidence, so only an empty one gets the advice to start hsmlab. */
 export const noHistory = async (dataDirectory: string): Promise<Problem> => {

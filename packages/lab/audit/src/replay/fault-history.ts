@@ -30,7 +30,7 @@ const unknown = (
   unknown: { reason, message },
 })
 
-const MAYBE_RUNNING = 'The operator stopped without a record, so this moment may not have been observed.'
+const MAYBE_RUNNING = 'The operator stopped without a record, so this time may not have been observed.'
 
 /** `regionMicros` is on the Region's clock, and defaults to now. */
 export const disruptionsAt = async (logs: Logs, regionMicros?: number): Promise<Disruptions> => {
@@ -66,6 +66,6 @@ export const disruptionsAt = async (logs: Logs, regionMicros?: number): Promise<
     return { ...found, ...unknown('no-record', 'Not observed: the record of faults and outages begins later.') }
   return {
     ...found,
-    ...unknown('not-observed', isDoubtful ? MAYBE_RUNNING : 'Not observed: the operator did not run at this moment.'),
+    ...unknown('not-observed', isDoubtful ? MAYBE_RUNNING : 'Not observed: the operator did not run at this time.'),
   }
 }

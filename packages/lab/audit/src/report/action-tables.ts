@@ -154,5 +154,5 @@ export const timeNotes = (coverage: Coverage, actions: ReadonlyArray<Action>): R
 /** If records are missing, an empty table does not mean that nothing happened. */
 export const emptyText = (coverage: Coverage, isUncounted: boolean): string =>
   isUncounted || coverage.resets !== undefined || lackTexts(coverage).length > 0
-    ? 'nothing in the records that there are'
+    ? 'nothing in the available records'
     : 'nothing'
