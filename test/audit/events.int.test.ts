@@ -48,12 +48,13 @@ test.serial('a follower continues through resets and a kill of the instance, and
 
 test.serial('the guide finds the first HSM of a key, its arrival in a lost zone, and its last users', async (t) => {
   const instance = await startInstance(t, { permanent: true })
-  await followText(t, instance, 'replay', withTerminal(read('docs/guides/replay.md'), 'events'), {
+  const pages = read('docs/audit/replay.md') + read('docs/audit/follow.md')
+  await followText(t, instance, 'replay', withTerminal(pages, 'events'), {
     tools: ['jq', 'script'],
     varying: /2027\S+|^09:\S+|us-east-1a/g,
     checks: `$ TZ=EAST-2 hsmlab replay --at "$(TZ=EAST-2 date +%FT%T)"
 At … (UTC), local time …+02:00
-This moment lies … in the future.…
+This time is … in the future.…
 $ TZ=America/St_Johns hsmlab audit inventory --at 2020-01-01
 At 2020-01-01T00:00:00.000000Z (UTC), local time 2019-12-31T20:30:00-03:30
 $ (set -o pipefail; hsmlab events --all | head -n 1)`,
@@ -64,7 +65,7 @@ $ (set -o pipefail; hsmlab events --all | head -n 1)`,
     t.is((await instance.hsmlab('audit', 'prove', point)).status, reference === undefined ? 1 : 0, point)
   }
   const { hsmId = '', availabilityZone = '' } = (await hsmsOf(instance))[0] ?? {}
-  const rows = [...read('docs/reference/events.md').matchAll(/^\| `.*?\|.*?\| `(\S+)` +\|/gm)]
+  const rows = [...read('docs/appendix/events.md').matchAll(/^\| \[`.*?\|.*?\| `(\S+)` +\|/gm)]
   t.is(rows.length, 13)
   for (const [, folder = ''] of rows)
     t.true(existsSync(join(instance.data, folder.replace('ZONE', availabilityZone).replace('HSM', hsmId))), folder)

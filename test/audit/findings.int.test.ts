@@ -174,7 +174,7 @@ test.serial('inconsistent users and a single-zone cluster are reported, and thei
 test.serial('the commands in the documentation of findings work as written', async (t) => {
   const instance = await startInstance(t)
   for (const heading of ['Find and fix', 'Accept findings', 'List all keys']) {
-    await followSection(t, instance, 'docs/reference/findings.md', heading)
+    await followSection(t, instance, 'docs/audit/findings.md', heading)
     await rm(join(instance.data, 'page-findings'), { recursive: true, force: true })
   }
 })

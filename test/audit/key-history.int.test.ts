@@ -5,10 +5,12 @@ import test from 'ava'
 import type { KeyHistory } from '@hsmlab/audit'
 import { checkedClient } from '../kms/clients.ts'
 import { actsIn, historyOf } from '../support/audit/key-history.ts'
-import { followSection } from '../support/page.ts'
+import { followText } from '../support/page.ts'
 import { ADMIN, dataOf, makeHome, type Instance, startInstance, USER1, type Arguments } from '../support/instance.ts'
+import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
+import { withTerminal } from '../support/terminal.ts'
 import { findTool, requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
@@ -21,9 +23,9 @@ const Plaintext = Buffer.from('x')
 
 type Bundle = { key: string; story: KeyHistory; proofs: Record<string, string> }
 
-test.serial('the commands in docs/start/audit.md show and prove who used a key', async (t) => {
-  await followSection(t, await startInstance(t), 'docs/start/audit.md', 'Who used this key?', {
-    tools: ['aws', 'pkcs11-tool'],
+test.serial('the walk-through of the audit lists, replays and proves the history of a key', async (t) => {
+  await followText(t, await startInstance(t), 'audit', withTerminal(read('docs/audit/README.md'), 'events'), {
+    tools: ['aws', 'pkcs11-tool', 'script'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
   })
 })

@@ -124,6 +124,6 @@ test.serial('a program resumes at a cursor, also over TLS, and a wrong cursor, t
 })
 
 test.serial('the example of the reference prints the keys, and ends', async (t) => {
-  const [, example = ''] = /^```js\n(.*?)^```/ms.exec(read('docs/reference/hsmlab-events.md')) ?? []
+  const [, example = ''] = /^```js\n(.*?)^```/ms.exec(read('docs/audit/follow.md')) ?? []
   t.regex(await outputOf(example, {}, instance.env), /^created old on hsm-.*^deleted 0x/ms)
 })

@@ -19,7 +19,7 @@ test.serial('docker compose up --wait succeeds while every core is busy', async 
   t.regex(await type('docker compose exec -T operator hsmlab status'), /All HSMs hold the same keys/)
 })
 
-const GUIDE = 'docs/guides/backups.md'
+const GUIDE = 'docs/operate/backups.md'
 const PAGE = 'docs/chaos/compose.md'
 const VERIFY = 'docker compose exec -T operator hsmlab audit verify || echo "exit $?"'
 const OLD_REGION = `docker compose stop operator region

@@ -1,6 +1,7 @@
 import test from 'ava'
 import { utf8Bytes } from '@hsmlab/base'
-import { logKindOf } from '../../packages/lab/audit/src/events/lines/all-lines.ts'
+import { REGION_LOGS } from '@hsmlab/region/services'
+import { EVENT_LINES, logKindOf } from '../../packages/lab/audit/src/events/lines/all-lines.ts'
 import { GOLDEN, goldenLines } from '../../packages/lab/audit/test/support/golden-logs.ts'
 import { listing } from '../../packages/lab/audit/test/support/listing.ts'
 import { logs, memoryLog } from '../../packages/lab/audit/test/support/memory-logs.ts'
@@ -13,6 +14,10 @@ test.serial('the reference and the declarations of hsmlab/events have the member
   t.timeout(180_000)
   for (const [path, text] of generatedFiles())
     t.is(read(path), text, `${path} is stale. Regenerate it with: npm run docs:appendix`)
+})
+
+test('each log of the Region has a line table', (t) => {
+  for (const log of REGION_LOGS) t.true(EVENT_LINES.has(log), log)
 })
 
 test.serial('the data of every golden event has exactly its declared type', async (t) => {

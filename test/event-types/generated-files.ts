@@ -1,18 +1,8 @@
-import { read } from '../support/repository.ts'
-import { dataMembers, type EventType, type LogTypes, objectText } from './data-members.ts'
+import { dataMembers, type LogTypes, objectText } from './data-members.ts'
+import { pageText } from './page-text.ts'
 
-const PAGE = 'docs/reference/events.md'
+const PAGE = 'docs/appendix/events.md'
 const DECLARATION = 'packages/node-client/src/events/event-data.ts'
-
-const itemText = ({ type, isRoutine, members }: EventType): string => {
-  const names = members.map(({ name, isOptional }) => `\`${name}${isOptional ? '?' : ''}\``)
-  return `- **\`${type}\`**${isRoutine ? ' (routine)' : ''}${names.length === 0 ? '' : `: ${names.join(', ')}`}`
-}
-
-const pageText = (logs: ReadonlyArray<LogTypes>): string => {
-  const sections = logs.map(({ log, types }) => `### ${log}\n\n${types.map(itemText).join('\n')}\n`)
-  return `${read(PAGE).split('-->')[0]}-->\n\n${sections.join('\n')}`
-}
 
 /** The attributes of a key and the parameters of a fault are long and occur in several types, so they get names. */
 const declarationText = (logs: ReadonlyArray<LogTypes>): string => {

@@ -70,7 +70,7 @@ const startHsmlab = (host: Host, args: Arguments, env?: NodeJS.ProcessEnv): Prom
     child.once('close', () => reject(new Error(`hsmlab ${args[0]} on ${host.address}: ${errors}`)))
   })
 
-/** Sets up an instance as described in docs/guides/distributed.md, with each service on its own host. */
+/** Sets up an instance as described in docs/operate/hosts.md, with each service on its own host. */
 export const install = async (t: ExecutionContext): Promise<Installation> => {
   const newHost = await ownHosts(t)
   const nats = await natsCluster(t, [await newHost(), await newHost(), await newHost()])

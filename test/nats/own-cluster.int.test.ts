@@ -49,7 +49,7 @@ test.serial(
   'hsmlab.yaml starts over TLS as a user with the documented permissions, and the password stays hidden',
   async (t) => {
     const home = await makeHome(t)
-    const [permissions] = /^permissions \{.*?^\}/ms.exec(read('docs/guides/nats.md')) ?? []
+    const [permissions] = /^permissions \{.*?^\}/ms.exec(read('docs/operate/nats.md')) ?? []
     const users = `authorization { timeout: 30, users: [{ user: me, password: "${PASSWORD}", ${permissions ?? 'missing'} }] }`
     const server = await startSecureServer(t, home, users)
     if (server === undefined) return

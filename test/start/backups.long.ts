@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { type Arguments, bin, type Home, makeHome, startInstance, up } from '../support/instance.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
-import { followText } from '../support/page.ts'
+import { followText, sectionOf } from '../support/page.ts'
 import { read } from '../support/repository.ts'
 import { killGroup, launch } from '../support/run.ts'
 import { smallDisk } from '../support/small-disk.ts'
@@ -26,10 +26,16 @@ const savedState = async (t: ExecutionContext, instance: Home): Promise<string> 
 test.serial('the guide restores a deleted key, and then the whole instance', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   for (const folder of [instance.data, 'page-backups/copy']) t.teardown(() => instance.hsmlab('down', '--data', folder))
-  await followText(t, { ...instance, data: instance.folder }, 'backups', read('docs/guides/backups.md'), {
+  const sections = [
+    sectionOf(read('docs/operate/README.md'), 'Restore a deleted key'),
+    sectionOf(read('docs/operate/backups.md'), 'Replace the cluster'),
+    sectionOf(read('docs/operate/backups.md'), "Use AWS's own calls"),
+    sectionOf(read('docs/operate/README.md'), 'Save and restore an instance'),
+  ]
+  t.false(sections.includes(''))
+  await followText(t, { ...instance, data: instance.folder }, 'backups', sections.join('\n'), {
     tools: ['aws', 'openssl', 'pkcs11-tool'],
     preparation: 'echo "port: 0" >hsmlab.yaml',
-    upTo: 'Back up under Compose',
     checks: `$ pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" -l -p user1:password1 --sign --id 01 -m ECDSA-SHA256 -f openssl -i message -o again.sig
 $ openssl dgst -sha256 -verify release.pem -signature again.sig message
 Verified OK`,

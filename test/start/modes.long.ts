@@ -38,7 +38,7 @@ const CHECKS: Readonly<Record<string, Readonly<{ script: string; refusal?: RegEx
     script: `hsmlab chaos run incidents --skip "$SKIPPED" --fail-on never $FRESH \${SERVER:--- ./encrypt} >table || cat table; grep "throttles.*lost" table`,
     refusal: /unknown option '--nats'/,
   },
-  'The search': {
+  '`chaos explore`': {
     script: 'hsmlab chaos explore --only persistent $FRESH -- ./encrypt',
     refusal: /--nats|--docker/,
   },
@@ -73,14 +73,14 @@ exec curl -fsS --aws-sigv4 aws:amz:us-east-1:kms --user 000000000000:any -H 'X-A
 const RELAY = `net.createServer((a) => stream.pipeline(a, net.connect(4580, 'region'), a, () => {})).listen(80)`
 
 const [HEAD = [], , ...ROWS] = (
-  sectionOf(read('docs/guides/distributed.md'), 'What works in which mode').match(/^\|.*/gm) ?? []
+  sectionOf(read('docs/operate/nats.md'), 'What works in which mode').match(/^\|.*/gm) ?? []
 ).map((line) =>
   line
     .split('|')
     .slice(1, -1)
     .map((cell) => cell.trim()),
 )
-const featureOf = ([first = '']: ReadonlyArray<string>): string => /\[(.*?)\]/.exec(first)?.[1] ?? first
+const featureOf = ([first = '']: ReadonlyArray<string>): string => first
 
 /** All incidents but `throttled`. */
 const SKIPPED = filesUnder('chaos')

@@ -91,7 +91,7 @@ export const checkFilter = (
   const type = types.find((each) => !allTypes.map(lower).includes(lower(each)))
   if (type !== undefined) {
     const near = closest(type, allTypes)
-    const fix = near === undefined ? 'The manual lists the types in reference/events.md.' : `Did you mean ${near}?`
+    const fix = near === undefined ? 'The manual lists the types in docs/appendix/events.md.' : `Did you mean ${near}?`
     return invalid(`There is no type of event "${type}". ${fix}`)
   }
   const known = [...new Set([...EVENT_LINES.keys(), ...present])]

@@ -27,7 +27,7 @@ const ruleOf = ({ rule, severity }: RuleAndSeverity) => {
     name: id.replaceAll(/(?:^|[-.])(.)/g, (_, letter: string) => letter.toUpperCase()),
     shortDescription: { text: title },
     fullDescription: { text: `${title}. Source: ${source}.` },
-    help: { text: `Each result says how to fix it. docs/reference/findings.md of hsmlab explains the rule ${rule}.` },
+    help: { text: `Each result says how to fix it. docs/appendix/findings.md of hsmlab explains the rule ${rule}.` },
     defaultConfiguration: { level: RANKS[severity].level },
     properties: { tags: ['security'], 'security-severity': RANKS[severity].score },
   }

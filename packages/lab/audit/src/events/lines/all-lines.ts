@@ -20,5 +20,24 @@ export const EVENT_LINES: ReadonlyMap<string, LineTable> = new Map([
   ...Object.entries(REGION_LINES),
 ])
 
+type LogDescription = readonly [service: string, content: string]
+
+/** The service that writes each kind of log, and what the log records, for the manual. */
+export const LOG_DESCRIPTIONS: Readonly<Record<string, LogDescription>> = {
+  hsm: ['hsm-node', 'users, keys, sessions and settings of one HSM. The log is named after the HSM'],
+  controller: ['controller', 'clusters, HSMs, backups, networks and the clock'],
+  [OPERATOR_LOG]: ['operator', 'faults and outages'],
+  [KEY_USES_LOG]: ['client-proxy', 'counts of key uses. The log of a second proxy is key-uses-2'],
+  [EVENTS_LOG]: ['region', 'all AWS calls'],
+  kms: ['region', 'KMS keys, aliases, grants and key stores'],
+  s3: ['region', 'buckets and objects'],
+  ebs: ['region', 'volumes, snapshots and EC2 instances'],
+  cloudtrail: ['region', 'trails, and the losses and repairs of logs'],
+  databases: ['region', 'RDS and Redshift'],
+  iam: ['region', 'roles, users and policies'],
+  'log-groups': ['region', 'log groups and metric filters'],
+  cloudwatch: ['region', 'alarms'],
+}
+
 /** The logs of all HSMs are of one kind, and so are those of all client proxies. */
 export const logKindOf = (log: string): string => (isOfHsms(log) ? 'hsm' : identityOf(log))
