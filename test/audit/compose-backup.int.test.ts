@@ -99,7 +99,10 @@ test('every other command refuses the backup of a composition, and leaves it unc
       t.true(status === 1 && text.includes('a Compose backup') && !CHANGING_HINT.test(text), `${path}: ${text}`)
     }
   }
-  t.regex((await home.hsmlab('repair', '--region-data', join(folder, 'services/region'))).text, /unpacked backup/)
+  t.regex(
+    (await home.hsmlab('repair', '--region-data', join(folder, 'services/region'))).text,
+    /unpacked Compose backup/,
+  )
   t.deepEqual(stampsOf(dirname(folder)), before)
 })
 

@@ -19,7 +19,7 @@ test('only JSON lists the AWS services that were never used, and a lost log is l
     t.regex(await textOf([...args, '--json']), /"kms"/)
   }
 
-  await checkedClient(t, instance.ready.endpoint).send(new kms.CreateKeyCommand())
+  await checkedClient(t, instance.ready.endpoint, undefined).send(new kms.CreateKeyCommand())
   for (const args of COMMANDS) t.regex(await textOf(args), /^kms +\d+ records?\b/m)
 
   await instance.hsmlab('down')
