@@ -1,4 +1,5 @@
 import test from 'ava'
+import { findNatsServer } from '@hsmlab/adapter-nats/testing'
 import { p11KitModule, pkcs11Module } from '@hsmlab/pkcs11-module'
 import { leaveOut } from '@hsmlab/ports/programs'
 import { BREADTH_CASES } from '../src/breadth-cases.ts'
@@ -47,6 +48,12 @@ test.serial('the breadth section measures every row whose programs are installed
     [],
   )
   if (gaps.length > 0) leaveOut(t, 'this machine lacks SoftHSM2 or a JDK')
+})
+
+test.serial('the section over NATS keeps its echo process until it has measured', async (t) => {
+  if (findNatsServer() === undefined) return leaveOut(t, 'this machine lacks nats-server')
+  const { distributed } = await benchOnly('nats')
+  t.is(distributed?.failed, 0)
 })
 
 test.serial('the signer repeats the call that fails with its zone, and no signature is given up', async (t) => {

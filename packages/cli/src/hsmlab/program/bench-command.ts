@@ -115,7 +115,9 @@ export const addBenchCommand = (program: Command, { printOutcome, print, end, da
     if (options.echo !== undefined && own !== undefined) {
       const { bareClient } = await import('@hsmlab/adapter-nats/testing')
       await (await bareClient(own)).echo(options.echo)
-      return print('ready\n')
+      print('ready\n')
+      // The process exits when its command returns.
+      return new Promise<void>((resolve) => io.onStopSignal(resolve))
     }
     const nats = own && {
       access: own,
