@@ -215,7 +215,7 @@ export const MECHANISMS: ReadonlyArray<MechanismFacts> = [
     fipsRefusal: 'CKR_FUNCTION_FAILED',
   }),
   row('CKM_GENERIC_SECRET_KEY_GEN', { ...generation, keyTypes: ['CKK_GENERIC_SECRET'], sizes: GENERIC }),
-  row('CKM_RSA_X_509', { ...rsa, algorithm: 'rsa-raw', functions: [...SIGNING, ...ENCRYPTING] }),
+  row('CKM_RSA_X_509', { ...rsa, algorithm: 'rsa-raw', functions: [...SIGNING, ...ENCRYPTING], limitBytes: 512 }),
   row('CKM_RSA_PKCS', {
     ...pkcs1,
     functions: [...SIGNING, ...ENCRYPTING, ...WRAPPING],
@@ -262,6 +262,8 @@ export const MECHANISMS: ReadonlyArray<MechanismFacts> = [
   row('CKM_AES_CMAC', {
     ...aes,
     algorithm: 'aes-cmac',
+    // AWS documents no limit. This is its highest limit for any MAC.
+    limitBytes: 16_288,
     functions: SIGNING,
     advertised: { functions: [...SIGNING, 'derive'] },
   }),

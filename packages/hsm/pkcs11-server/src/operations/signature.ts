@@ -7,8 +7,6 @@ import type { HashEngine } from '../settings.ts'
 
 /** The longest message, in bytes, that is sent to the HSM unhashed. Longer messages are hashed locally. */
 export const ONE_CALL_BYTES_MAX = 4 * 1024
-/** The longest message for CKM_AES_CMAC. AWS documents no limit for it, so we use AWS's highest limit for any MAC. */
-const MAC_BYTES_MAX = 16_288
 const CMAC_BYTES = 16
 
 /** Maps the length of a public key to the length of its signatures, in bytes (FIPS 204 table 2). */
@@ -57,7 +55,7 @@ export const messageRule = (facts: MechanismFacts, { parameter }: Mechanism): Me
     inParts: parts === 'multi',
     hash: isHashedHere ? hash : undefined,
     wholeMax: isHashedHere ? ONE_CALL_BYTES_MAX : Infinity,
-    limitBytes: limitBytes ?? (parts === 'multi' && !isHashedHere ? MAC_BYTES_MAX : undefined),
+    limitBytes,
   }
 }
 
