@@ -1,4 +1,4 @@
-# hsmlab as an image: docs/guides/container.md uses it, docs/guides/ci.md in CI, and docker-compose.yml runs each service of it.
+# hsmlab as an image: docs/testing/container.md uses it, docs/testing/ci.md in CI, and docker-compose.yml runs each service of it.
 #
 #   docker build -t hsmlab .
 #   docker run --publish 127.0.0.1:4580:4580 hsmlab
@@ -25,7 +25,7 @@ RUN set -e; if [ ! -d node_modules ]; then \
 # What runs is bundled; only the native part of classic-level is looked up at run time.
 RUN mkdir -p /app/bin /app/packages/cli/dist \
     && cp -R package.json chaos node_modules /app/ \
-    && cp -R README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs examples /app/ \
+    && cp -R README.md CHANGELOG.md SECURITY.md LICENSE NOTICE docs examples /app/ \
     && cp scripts/container/* /app/ \
     && rm -rf /app/node_modules/@hsmlab /app/node_modules/.bin \
     && for dist in services/*/dist; do mkdir -p "/app/$dist" && cp -R "$dist/bundle" "/app/$dist/"; done \

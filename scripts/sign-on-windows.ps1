@@ -1,4 +1,4 @@
-# Registers the key storage provider, creates a key with certreq, and signs with SignTool: docs/integrations/windows-ksp.md.
+# Registers the key storage provider, creates a key with certreq, and signs with SignTool: docs/recipes/windows-ksp.md.
 # It changes the machine's certificate stores, so it is meant for a throw-away machine. It needs an administrator, and hsmlab on the PATH.
 $ErrorActionPreference = 'Stop'
 $PSNativeCommandUseErrorActionPreference = $true

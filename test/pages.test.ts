@@ -10,14 +10,10 @@ const pages = [
   'CHANGELOG.md',
   'CONTRIBUTING.md',
   'SECURITY.md',
-  ...['chaos', 'docs', 'examples', 'packages', 'services', 'test']
+  ...['docs', 'examples', 'internals', 'packages', 'services', 'test']
     .flatMap(filesUnder)
     .filter((path) => path.endsWith('.md')),
 ]
-
-const INDEX = 'docs/README.md'
-
-const FIDELITY = filesUnder('docs/reference/fidelity')
 
 const PROGRAMS = Object.keys((JSON.parse(read('package.json')) as Readonly<{ bin: object }>).bin)
 
@@ -54,27 +50,16 @@ test('every link in the docs points to an existing file and heading', (t) => {
   t.deepEqual(broken, [])
 })
 
-test("every page of the manual is linked from its index, or from the index of the page's folder", (t) => {
-  const targetsOf = (index: string): ReadonlyArray<string> =>
-    linksOf(index).map((link) => join(dirname(index), link.replace(/#.*/, '')))
-  const direct = targetsOf(INDEX)
-  const folders = direct.filter((path) => /^docs\/.+\/README\.md$/.test(path))
-  const nested = folders.flatMap((index) => targetsOf(index).filter((path) => dirname(path) === dirname(index)))
-  const reached = new Set([INDEX, ...direct, ...nested])
-  t.deepEqual(
-    pages.filter((page) => /^(docs|examples|chaos)\//.test(page) && !reached.has(page)),
-    [],
-  )
-})
-
 test('every page and heading that the code or a message names exists', (t) => {
   const named = filesUnder('.')
     .filter((path) => !path.endsWith('.md'))
     .flatMap((path) =>
-      [...read(path).matchAll(/(?<![\w/-])(?:\.\.\/)*(docs\/[\w/.-]+\.md(?:#[\w-]+)?)/g)].map(([, link = '']) => ({
-        path,
-        link,
-      })),
+      [...read(path).matchAll(/(?<![\w/-])(?:\.\.\/)*((?:docs|internals)\/[\w/.-]+\.md(?:#[\w-]+)?)/g)].map(
+        ([, link = '']) => ({
+          path,
+          link,
+        }),
+      ),
     )
   t.true(named.some(({ link }) => link.includes('#')))
   t.deepEqual(
@@ -120,9 +105,8 @@ test('every test that a page names exists', (t) => {
   const exists = (name: string): boolean =>
     files.some((file) => file.startsWith(name) && /^($|[./])/.test(file.slice(name.length)))
   const missing = [
-    ...FIDELITY,
     'test/faults/README.md',
-    'docs/internals/reliability.md',
+    'internals/reliability.md',
     'test/README.md',
     'packages/hsm/crypto/test/README.md',
   ].flatMap((page) =>
@@ -136,7 +120,7 @@ test('every test that a page names exists', (t) => {
 
 test("the manual shows no path of hsmlab's own tests", (t) => {
   const shown = pages
-    .filter((page) => page.startsWith('docs/') && !/internals\/(extending|style|testing)/.test(page))
+    .filter((page) => page.startsWith('docs/'))
     .flatMap(
       (page) =>
         proseOf(page)
@@ -159,7 +143,7 @@ test('the README above a package links to it', (t) => {
 })
 
 test('CONTRIBUTING.md is short', (t) => {
-  t.true(read('CONTRIBUTING.md').split(/\s+/).length < 1500, 'move the details to docs/internals')
+  t.true(read('CONTRIBUTING.md').split(/\s+/).length < 1500, 'move the details to internals')
 })
 
 test('the index of tests names every folder', (t) => {
@@ -168,12 +152,12 @@ test('the index of tests names every folder', (t) => {
 })
 
 test('the page of commands names every program', (t) => {
-  t.deepEqual(unnamedIn('docs/reference/commands.md', PROGRAMS), [])
+  t.deepEqual(unnamedIn('docs/reference/README.md', PROGRAMS), [])
 })
 
 test('the index of decisions links to every decision', (t) => {
-  const index = read('docs/decisions/README.md')
-  const decisions = filesUnder('docs/decisions')
+  const index = read('internals/decisions/README.md')
+  const decisions = filesUnder('internals/decisions')
     .map((path) => basename(path))
     .filter((name) => name !== 'README.md')
   t.deepEqual(

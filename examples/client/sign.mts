@@ -1,4 +1,4 @@
-// Signs until --seconds have passed, or until Ctrl-C. In a clone: npm run example. See docs/guides/connect.md.
+// Signs until --seconds have passed, or until Ctrl-C. In a clone: npm run example. See docs/connect/README.md.
 import { randomBytes, verify } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'

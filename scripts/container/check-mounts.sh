@@ -4,7 +4,7 @@
 while read -r _ path _ options _; do
   case "$path $options" in /opt/cloudhsm/etc/*' rw'*)
     echo "hsmlab: $path is a writable mount, so this container could overwrite your file." \
-      'Leave the mount out in the override file: docs/reference/containers.md#mounted-files' >&2
+      'Leave the mount out in the override file: docs/chaos/containers.md#mounted-files' >&2
     exit 1
   esac
 done < /proc/mounts

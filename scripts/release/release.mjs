@@ -18,7 +18,7 @@ import { parseArgs } from 'node:util'
 import { root } from '../build/sources.mjs'
 import { addRuntime } from './linux-archive.mjs'
 
-/** docs/decisions/0033-a-release-runs-no-script.md explains why a release differs from the output of `npm pack`. */
+/** internals/decisions/0033-a-release-runs-no-script.md explains why a release differs from the output of `npm pack`. */
 
 const HELP = `Usage: npm run release -- [--out DIR] [--json]
 
@@ -51,7 +51,7 @@ const NAME = isLocal ? 'tarball' : 'release'
 const HERE = `${process.platform}-${process.arch}`
 const C_PACKAGES = ['pkcs11-module', 'platform/adapter-postgres']
 const JAR = 'packages/jce-provider/dist/cloudhsm-jce.jar'
-const MANUAL = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs', 'examples']
+const MANUAL = ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs', 'examples']
 /** Files that are needed only to compile the libraries at installation. `install-client` and `bench` need the other C files. */
 const FOR_COMPILING =
   /^(scripts\/|packages\/(pkcs11-module|platform\/adapter-postgres)\/(\w[\w-]*\.mjs$|native\/(?!include\/)))/

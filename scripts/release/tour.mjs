@@ -59,7 +59,7 @@ const SIGNERS = {
     type(`${p11} --read-object --type pubkey --id ${id} -o ${label}.der`)
     type(`openssl dgst -sha256 -verify ${label}.der -keyform DER -signature signature document`, /Verified OK/)
   },
-  // As in docs/integrations/java.md. Java verifies the signature of a certificate request before it prints the request.
+  // As in docs/recipes/java.md. Java verifies the signature of a certificate request before it prints the request.
   keytool: ({ type, write, env }, label) => {
     const library = JSON.stringify(env.HSMLAB_PKCS11_MODULE)
     const signing = 'attributes(generate, CKO_PRIVATE_KEY, *) = {\nCKA_SIGN = true\n}'

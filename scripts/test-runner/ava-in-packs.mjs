@@ -19,7 +19,7 @@ let loading
 
 const unsupported = (name) => () => {
   throw new Error(
-    `${name} is not supported in test files that share a process. See "Start hsmlab in a test" in docs/internals/testing.md.`,
+    `${name} is not supported in test files that share a process. See "Start hsmlab in a test" in internals/testing.md.`,
   )
 }
 

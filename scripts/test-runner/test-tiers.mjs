@@ -1,5 +1,12 @@
 // @ts-check
-/** What `npm test` and CI run (docs/decisions/0034-tests-run-in-tiers.md). `npm run test:rest` runs all other `.test.ts` files. */
+/**
+ * What `npm test` and CI run. `npm run test:rest` runs all other `.test.ts` files.
+ *
+ * Processor time limits the tests, and most of it goes to starting processes. `npm test` must take only minutes, so it can miss a
+ * failure. CI has 60 minutes on two cores, and its long parts are chosen by what they guard. The runner never retries, because
+ * intermittent failures have been bugs, and compares no time with a limit. CI fixes `HSMLAB_SEED`, so that no change fails for an
+ * unrelated reason.
+ */
 
 /** The long parts that CI runs: the README and the start pages, the shipped scenarios, one installation, and KMS key stores. */
 export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos/', 'install/release', 'kms/key-stores']
@@ -47,9 +54,9 @@ export const MAIN_END_TO_END = [
   'test/own-program/run.int.test.ts',
   'test/pkcs11/pkcs11-tool.int.test.ts',
   'test/extensions.test.ts',
-  'test/fidelity.test.ts',
   'test/leniencies.test.ts',
   'test/manual/appendix.test.ts',
+  'test/manual/differences.test.ts',
   'test/pages.test.ts',
   'test/patterns.test.ts',
   'test/tidy.test.ts',

@@ -8,7 +8,7 @@ import { APPLICATIONS, findTool, hasTools, type ToolName, toolOf } from '../supp
 
 const RECIPE_MILLIS_MAX = 300_000
 
-/** A section of a page in docs/integrations. */
+/** A section of a page in docs/recipes. */
 export type Recipe = Readonly<{
   page: string
   heading: string
@@ -52,7 +52,7 @@ export const followRecipe = async (
     return leaveOut(t, `${missing} is not installed: run scripts/install-test-tools --long as root`, true)
   }
   if (!hasTools(t, 'root', 'busybox', ...tools)) return
-  const path = `docs/integrations/${page}.md`
+  const path = `docs/recipes/${page}.md`
   const enter = await ownNetwork(t, toolOf(t, 'busybox'))
   const instance = await startInstance(t, {
     permanent: true,

@@ -15,6 +15,6 @@ test('the API models have every operation, member and protocol of the newest AWS
   t.is(
     all.length,
     0,
-    `AWS has changed its APIs. See "Refresh the API models" in docs/internals/extending.md.\n${all.join('\n')}`,
+    `AWS has changed its APIs. See "Refresh the API models" in internals/extending.md.\n${all.join('\n')}`,
   )
 })

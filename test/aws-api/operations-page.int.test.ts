@@ -8,7 +8,7 @@ import { sendRaw } from '../support/raw-aws.ts'
 import { read, root } from '../support/repository.ts'
 import { type Members, requestOf } from './generated/wire.ts'
 
-const PAGE = 'docs/reference/aws-operations.md'
+const PAGE = 'docs/appendix/aws-operations.md'
 const GENERATED = 'dist/aws-operations.md'
 const REGENERATE = `npm test -- test/aws-api/operations-page.int.test.ts; cp ${GENERATED} ${PAGE}`
 
@@ -16,8 +16,8 @@ const INTRODUCTION = `# AWS operations
 
 <!-- Generated from a running hsmlab by: ${REGENERATE} -->
 
-[The AWS endpoint](../guides/aws-endpoint.md) has these operations. It refuses all others, and the message names the operation. Some of them
-refuse features that hsmlab lacks, or always return an empty list: [Fidelity](fidelity/README.md) has the differences from AWS.
+[The AWS endpoint](../aws/README.md) has these operations. It refuses all others, and the message names the operation. Some of them
+refuse features that hsmlab lacks, or always return an empty list: see [the differences from AWS](differences.md).
 `
 
 /** REST protocols choose the operation by the required members outside the body. */

@@ -8,11 +8,15 @@ import { read, root } from '../support/repository.ts'
 import { type CommandResult, killGroup, type launch, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 
-export const GUIDE = 'docs/guides/connect.md'
+export const GUIDE = 'docs/connect/README.md'
+
+/** The pages whose programs share one project. */
+export const guideText = (): string =>
+  [GUIDE, 'docs/connect/typescript.md', 'docs/connect/pkcs11.md'].map(read).join('')
 
 /** The examples of the reference page, as one module. */
 export const referenceJobs = (): string =>
-  /^\/\/ jobs\.mjs\n(.*?)^```$/ms.exec(read('docs/reference/hsmlab-client.md'))?.[1] ?? ''
+  /^\/\/ jobs\.mjs\n(.*?)^```$/ms.exec(read('docs/connect/typescript.md'))?.[1] ?? ''
 
 /** Writes the programs of the guide into a project that links to this clone. Returns a shell in that project. */
 export const guideProject = async ({
@@ -22,7 +26,7 @@ export const guideProject = async ({
 }: Home): Promise<(lines: string) => Promise<CommandResult>> => {
   await mkdir(file('node_modules'))
   await symlink(root, file('node_modules/hsmlab'))
-  for (const [, name = '', text = ''] of read(GUIDE).matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms))
+  for (const [, name = '', text = ''] of guideText().matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms))
     await writeFile(file(name), text)
   const PATH = [join(root, 'node_modules/.bin'), process.env['PATH']].join(delimiter)
   const env = { ...process.env, PATH, HSMLAB_DATA: data }

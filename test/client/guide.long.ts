@@ -3,12 +3,11 @@ import { readFile, symlink, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { connect } from '@hsmlab/node-client'
 import { makeHome, startInstance } from '../support/instance.ts'
-import { read } from '../support/repository.ts'
 import { optionalTool } from '../support/tools.ts'
-import { GUIDE, guideProject } from './guide-setup.ts'
+import { guideProject, guideText } from './guide-setup.ts'
 
 const commandWith = (text: string): string =>
-  read(GUIDE)
+  guideText()
     .split('\n')
     .find((line) => line.startsWith('$ ') && line.includes(text))
     ?.slice(2) ?? 'false'

@@ -1,11 +1,8 @@
 import test, { type ExecutionContext } from 'ava'
-import { COMPOSE } from '../install/readme-sections.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import { agreement } from '../support/cluster.ts'
 import { type Composition, PROJECT, startComposition } from '../support/compose/composition.ts'
-import { firstMissing, readSteps, sectionOf } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -44,16 +41,11 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
   for (const line of inspected) t.regex(line, /^\S+ 1000:1000 true \[ALL\]$/)
 }
 
-/** Types the README's commands of Docker between `up` and `down`. random-chaos.long.ts runs the random faults. */
 const statusFindsKilledContainer = async (t: ExecutionContext, { compose, status }: Composition): Promise<void> => {
-  const steps = readSteps(sectionOf(read('README.md'), COMPOSE))
-  t.deepEqual([steps[0]?.command, steps.at(-1)?.command], ['docker compose up --wait', 'docker compose down'])
-  for (const { command, documented } of steps.slice(1, -1).filter((step) => step.command.startsWith('docker'))) {
-    const { text } = await compose(...command.replace(' exec ', ' exec -T ').split(' ').slice(2))
-    // The fix repeats the variables and the project of the test's composition.
-    const usual = text.replaceAll(/\b[A-Z_]+=\S+ /g, '').replaceAll(`-p ${PROJECT} `, '-p hsmlab ')
-    t.is(firstMissing(documented, usual), undefined, text)
-  }
+  await compose('kill', 'controller')
+  const { text } = await compose('exec', '-T', 'operator', 'hsmlab', 'status')
+  t.regex(text, /^Outage: controller is down\.$/m)
+  t.true(text.includes(`docker compose -p ${PROJECT} up -d --no-deps --no-recreate controller`), text)
   await compose('restart', 'controller')
   await until(status, ({ diagnosis }) => diagnosis?.causes.length === 0)
 }

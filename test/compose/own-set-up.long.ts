@@ -38,7 +38,7 @@ test("a composition takes the user's fixtures, IAM file and switches, and enforc
   await write('compose.yaml', JSON.stringify({ services: { app } }))
   await write('compose.override.yaml', firstBlock('docs/chaos/containers.md', 'yaml').replaceAll('../hsmlab', clone))
   await write('signer.py', SIGNER)
-  await write('iam.json', firstBlock('docs/guides/iam.md', 'json').replace('111122223333', '000000000000'))
+  await write('iam.json', firstBlock('docs/aws/iam.md', 'json').replace('111122223333', '000000000000'))
   const start = commandsUnder(PAGE, 'Use your own users, keys and policies').replace(
     '--wait',
     '--build --wait operator',
@@ -47,7 +47,7 @@ test("a composition takes the user's fixtures, IAM file and switches, and enforc
   t.regex(await type(`${start.trim()} || true`), /keys\.yaml/, 'a missing file is named')
   await write('keys.yaml', 'user: []')
   t.regex(await type('docker compose up --build --wait operator || docker compose logs instance'), /keys\.yaml:1: /)
-  await write('keys.yaml', firstBlock('docs/guides/fixtures.md', 'yaml'))
+  await write('keys.yaml', firstBlock('docs/testing/fixtures.md', 'yaml'))
   await type('docker compose up --wait operator')
 
   const inApp = 'docker compose run --rm -T --no-deps --entrypoint'

@@ -25,7 +25,7 @@ test.before(async () => {
 
 type InstanceFolders = Pick<Instance, 'folder' | 'data'>
 
-/** A shell that is set up as in docs/guides/console.md. It exits at the first command that fails. */
+/** A shell that is set up as in docs/operate/console.md. It exits at the first command that fails. */
 const shellWith = (t: ExecutionContext, command: string, { folder, data }: InstanceFolders) => {
   const aws = command.includes('aws ') ? `PATH='${dirname(toolOf(t, 'aws'))}':"$PATH"` : ''
   const env = { ...(data === instance.data ? instance.env : process.env), HSMLAB_DATA: data }

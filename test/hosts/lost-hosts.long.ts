@@ -28,7 +28,7 @@ import {
   expectRefusal,
 } from './folder-hosts.ts'
 
-/** The rows of the table of lost hosts in docs/reference/hosts.md. */
+/** The rows of the table of lost hosts in docs/operate/hosts.md. */
 
 const cloudHsmOn = async (t: ExecutionContext, host: Home): Promise<CloudHSMV2Client> => {
   const client = new CloudHSMV2Client(await awsOn(host))

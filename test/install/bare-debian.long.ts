@@ -11,7 +11,7 @@ import { until } from '../support/until.ts'
 import { read, root as repository } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { hasTools, inTrixie, optionalTool, toolOf } from '../support/tools.ts'
-import { story, VARYING } from './readme-sections.ts'
+import { story, tableCommand, VARYING } from './readme-sections.ts'
 
 /**
  * Runs the README's commands on a Debian with only git and Node: no C compiler, no p11-kit and no test tools. The user is not root, and not in
@@ -102,12 +102,16 @@ test('npm ci, npm start, the story, the first search and npm test work on a bare
   )
   t.notRegex(instance.printed(), /^ +(?:pkcs11-tool|aws) /m)
   const steps = readSteps(story())
-  const told = await succeeds(t, there(steps.map(({ command }) => command).join('\n')))
+  const [onPath = 'false'] = /export PATH=[^`]+/.exec(read('README.md')) ?? []
+  const told = await succeeds(
+    t,
+    there([onPath, ...steps.map(({ command }) => command), tableCommand('Replay and audit')].join('\n')),
+  )
   const expected = steps.flatMap(({ documented }) => documented).map((line) => line.replaceAll(VARYING, '…'))
   t.is(firstMissing(expected, told), undefined, told)
   await succeeds(t, there('node_modules/.bin/hsmlab down'))
   await succeeds(t, instance)
-  const [search] = /(?<=^\$ )hsmlab chaos explore .*buggy.*/m.exec(read('README.md')) ?? []
+  const search = "hsmlab chaos explore --only persistent --setup 'node buggy.mjs' -- node buggy.mjs"
   const found = await there(`PATH=/mnt/node_modules/.bin:$PATH && cd examples/data-key && ${search}`).ended
   t.is(found.status, 1, found.text)
   t.regex(found.text, /rank 1, data loss/)

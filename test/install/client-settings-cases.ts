@@ -1,4 +1,4 @@
-/** Test cases for the settings rules in docs/reference/client.md. Every client runs each case over the socket and over the network. */
+/** Test cases for the settings rules in docs/connect/settings.md. Every client runs each case over the socket and over the network. */
 
 export type Transport = 'socket' | 'network'
 

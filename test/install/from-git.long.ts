@@ -11,7 +11,7 @@ import { hasTools, toolOf } from '../support/tools.ts'
 import { makeFolder, NODE_EXTRA_CA_CERTS } from './installed.ts'
 
 const installCommand = (): string =>
-  `${/^npm install .*(?=git\+https)/m.exec(read('docs/reference/installation.md'))?.[0]} 'git+file://${root}'`
+  `${/^npm install .*(?=git\+https)/m.exec(read('docs/start/installation.md'))?.[0]} 'git+file://${root}'`
 
 test('after an installation from git with ignore-scripts, hsmlab names the cause and the tarball', async (t) => {
   if (!hasTools(t, 'git')) return
@@ -51,8 +51,7 @@ test('installing from git shows progress on the terminal, and the manual explain
   t.regex(screen, /is ready.*ACTIVE.*stopped/is)
   // Ignores the registry's deprecation warnings.
   const topics = [...screen.matchAll(/npm warn (?!deprecated)(\S+)/g)].map(([, topic = '']) => topic)
-  for (const topic of new Set(topics))
-    t.true(read('docs/reference/installation.md').includes(`npm warn ${topic}`), screen)
+  for (const topic of new Set(topics)) t.true(read('docs/start/installation.md').includes(`npm warn ${topic}`), screen)
   finding(t, `from git: ${/added \d+ packages in \w+/.exec(screen)?.[0]}`)
 
   const hsmlab = ownProgram(join(cwd, 'node_modules/.bin/hsmlab'))

@@ -16,7 +16,7 @@ import { pathWith } from './release-setup.ts'
 
 /** Follows the install page from a fresh clone of the last commit to a colleague's checkout. */
 
-const PAGE = 'docs/start/install.md'
+const PAGE = 'docs/start/README.md'
 const MAKE = commandsUnder(PAGE, 'Make the tarball')
 const ADD = commandsUnder(PAGE, 'Add it to your project').replace('up --detach', '$& --port 0 --console-port 0')
 

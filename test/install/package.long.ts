@@ -40,10 +40,14 @@ test('the package contains the files that are needed at run time, and no sources
   t.true(files.includes(encryption), encryption)
 })
 
-test('the package contains the manual, the examples, and every file that its README links to', (t) => {
+test("the package contains the manual, the examples, and every user's page that its README links to", (t) => {
   const links = [...read('README.md').matchAll(/\]\((?!https?:)([^)\s#]+)/g)].map(([, link = '']) => link)
   t.true(links.includes('docs/README.md'))
-  const expected = [...links, 'examples/pytest/conftest.py', 'examples/data-key/hsmlab.yaml']
+  const expected = [
+    ...links.filter((link) => link !== 'CONTRIBUTING.md'),
+    'examples/pytest/conftest.py',
+    'examples/data-key/hsmlab.yaml',
+  ]
   t.deepEqual(
     expected.filter((path) => !tarball.files.includes(path)),
     [],
@@ -132,7 +136,7 @@ test.serial('every example of hsmlab/testing in the manual passes the type check
   await writeFile(join(folder, 'first.mts'), read('examples/init/hsmlab.test.js'))
   for (const name of ['vitest', '@jest']) await symlink(join(vitest, '../..', name), join(folder, 'node_modules', name))
   const names = ['first.mts']
-  const pages = read('docs/start/testing.md') + read('docs/reference/hsmlab-testing.md')
+  const pages = read('docs/testing/README.md') + read('docs/testing/node.md')
   for (const [, code = ''] of pages.matchAll(/^```[jt]s\n(.*?)^```/gms)) {
     const name = code.startsWith('// orders.js')
       ? 'orders.js'

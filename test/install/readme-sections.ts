@@ -2,10 +2,11 @@ import { sectionOf } from '../support/page.ts'
 import { read } from '../support/repository.ts'
 import { withTerminal } from '../support/terminal.ts'
 
-/** The README's demonstrations. readme.int.test.ts runs the story, compose-start.long.ts the containers, and start-pages.long.ts the search. */
 export const STORY = 'Follow a key through an outage'
-export const COMPOSE = 'Run it as containers'
-export const SEARCH = 'Find a bug that loses a key'
+
+/** The command that the README's first screen gives for the main use of this chapter. */
+export const tableCommand = (chapter: string): string =>
+  new RegExp(`\\| \`([^\`]+)\` +\\| \\[${chapter}\\]`).exec(read('README.md'))?.[1] ?? 'false'
 
 /** Ids, times, and the two zones that may generate the key. */
 export const VARYING =

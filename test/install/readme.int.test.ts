@@ -3,13 +3,13 @@ import test from 'ava'
 import { followSection, followText } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { startInstance } from '../support/instance.ts'
-import { filesUnder, read, root } from '../support/repository.ts'
+import { read, root } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
-import { COMPOSE, SEARCH, STORY, story, VARYING } from './readme-sections.ts'
+import { STORY, story, tableCommand, VARYING } from './readme-sections.ts'
 
-test.serial('the commands of docs/guides/clusters.md create a cluster that generates keys', async (t) => {
+test.serial('the commands of docs/aws/clusters.md create a cluster that generates keys', async (t) => {
   const instance = await startInstance(t, { args: ['--empty'] })
-  const isFollowed = await followSection(t, instance, 'docs/guides/clusters.md', 'Create a cluster with the AWS CLI', {
+  const isFollowed = await followSection(t, instance, 'docs/aws/clusters.md', 'Create a cluster with the AWS CLI', {
     tools: ['aws', 'openssl', 'pkcs11-tool'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
   })
@@ -26,24 +26,14 @@ test('every section of the README that has commands is run by a test', (t) => {
   const [, ...sections] = read('README.md').split('\n## ')
   t.deepEqual(
     sections.filter((section) => section.includes('```')).map((section) => section.split('\n')[0]),
-    [STORY, COMPOSE, SEARCH],
+    [STORY],
   )
 })
 
-/** The test files that type the commands of each start page. */
-const START_PAGES = {
-  'docs/start/audit.md': ['test/audit/key-history.int.test.ts'],
-  'docs/start/client.md': ['test/install/start-pages.long.ts'],
-  'docs/start/explore.md': ['test/install/start-pages.long.ts'],
-  'docs/start/install.md': ['test/install/package-managers.long.ts', 'test/install/release.long.ts'],
-  'docs/start/own-program.md': ['test/install/start-pages.long.ts'],
-  'docs/start/testing.md': ['test/kits/vitest.long.ts'],
-}
-
-test('every start page is run by a test', (t) => {
-  t.deepEqual(filesUnder('docs/start').toSorted(), Object.keys(START_PAGES))
-  for (const [page, files] of Object.entries(START_PAGES)) {
-    for (const file of files) t.true(read(file).includes(`'${page}'`), `${file} does not read ${page}`)
+test("the README's commands for chaos tests and for the client proxy are those of their chapters", (t) => {
+  for (const [chapter, folder] of Object.entries({ 'Chaos tests': 'chaos', Connect: 'connect' })) {
+    for (const command of tableCommand(chapter).split(' && '))
+      t.regex(read(`docs/${folder}/README.md`), new RegExp(`^(\\$ )?${command}`, 'm'))
   }
 })
 
@@ -60,6 +50,7 @@ test.serial(
         tools: ['script'],
         preparation: `cd '${root}'`,
         varying: VARYING,
+        checks: `$ ${tableCommand('Replay and audit')}\nINTACT…`,
       },
     )
   },
@@ -81,7 +72,7 @@ test.serial('the manual mentions every warning of pkcs11-tool', async (t) => {
   )
   const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)
   t.true(warned.length > 0)
-  const page = read('docs/guides/troubleshooting.md')
+  const page = read('docs/operate/troubleshooting.md')
   for (const line of warned) {
     const [, attribute] = /C_GetAttributeValue\((\w+)\) failed: rv = CKR_ATTRIBUTE_TYPE_INVALID/.exec(line) ?? []
     t.true(page.includes(`\`${attribute}\``), line)

@@ -45,7 +45,7 @@ test('a release has its checksum, the libraries for all systems, and a manual wh
       const prose = readFileSync(join(home, page), 'utf8').replaceAll(/^```.*?^```$/gms, '')
       return [...prose.matchAll(/\]\((?!https?:)([^)\s#]+)/g)].map(([, link = '']) => join(dirname(page), link))
     })
-  t.true(links.includes('docs/start/install.md'))
+  t.true(links.includes('docs/start/README.md'))
   t.deepEqual(
     links.filter((path) => !existsSync(join(home, path))),
     [],
@@ -63,7 +63,7 @@ test('the commands of the start page check and install a release', async (t) => 
   if (release === undefined) return
   const cwd = await makeFolder(t)
   await cp(dirname(release.tarball), cwd, { recursive: true })
-  const [, commands = 'false'] = /^```sh\n(.*?)^```/ms.exec(read('docs/start/install.md')) ?? []
+  const [, commands = 'false'] = /^```sh\n(.*?)^```/ms.exec(read('docs/start/installation.md')) ?? []
   const { status, text } = await run(SH, ['-ec', `npm init --yes\n${commands}node_modules/.bin/hsmlab --version`], {
     cwd,
   })
@@ -92,7 +92,8 @@ test('the archive for Linux passes the tour in a Debian without Node or a compil
   const folder = await makeFolder(t)
   await cp(dirname(release.archive), folder, { recursive: true })
   await cp(TOUR, join(folder, 'tour.mjs'))
-  const [, commands = 'false'] = /^## Without Node$.*?^```sh\n(.*?)^```/ms.exec(read('docs/start/install.md')) ?? []
+  const [, commands = 'false'] =
+    /^## Without Node$.*?^```sh\n(.*?)^```/ms.exec(read('docs/start/installation.md')) ?? []
   const script = `cd /mnt
     for name in node npm cc; do if command -v $name; then exit 1; fi; done
     (${commands.replaceAll('x64', process.arch)}

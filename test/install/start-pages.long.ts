@@ -1,13 +1,11 @@
 import test, { type ExecutionContext } from 'ava'
 import { makeHome } from '../support/instance.ts'
 import { ownNetwork } from '../support/own-network.ts'
-import { followText, type PageOptions, sectionOf } from '../support/page.ts'
+import { followText, type PageOptions } from '../support/page.ts'
 import { read, root } from '../support/repository.ts'
-import { withTerminal } from '../support/terminal.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
-import { SEARCH } from './readme-sections.ts'
 
-/** Types the README and the start pages in an empty folder, without a running instance. readme.int.test.ts lists who runs the rest. */
+/** Types the README and some first pages in an empty folder, without a running instance. */
 
 const AS_DEPENDENCY = `mkdir node_modules && ln -s '${root}' node_modules/hsmlab`
 
@@ -45,18 +43,17 @@ $ ! hsmlab status`
   await followOnOwnHost(t, block(steps), { preparation: 'export HSMLAB_DATA=$PWD/data' })
 })
 
-test("the README's search finds the lost key, and passes the corrected program", async (t) => {
-  await follow(t, withTerminal(sectionOf(read('README.md'), SEARCH), 'chaos'), {
-    tools: ['script'],
-    preparation: `mkdir examples && cp -R '${root}/examples/data-key' examples/ && ln -s '${root}/node_modules' .`,
+test('chaos explore finds the lost key of the example, and passes the corrected program', async (t) => {
+  const explore = (program: string): string =>
+    `$ hsmlab chaos explore --only persistent --setup 'node ${program}' -- node ${program}`
+  await follow(t, block(`${explore('buggy.mjs')}\n…rank 1, data loss…\n${explore('corrected.mjs')}\nNo findings. …`), {
+    preparation: `cp -R '${root}/examples/data-key/.' . && ln -s '${root}/node_modules' .`,
     failing: /buggy\.mjs/,
-    checks:
-      "$ hsmlab chaos explore --only persistent --setup 'node corrected.mjs' -- node corrected.mjs\nNo findings. …",
   })
 })
 
-test('the search of docs/start/explore.md finds the replaced key, and both printed commands repeat the finding', async (t) => {
-  const page = read('docs/start/explore.md')
+test('the search of docs/explore/README.md finds the replaced key, and both printed commands repeat the finding', async (t) => {
+  const page = read('docs/explore/README.md')
   const printed = [...page.matchAll(/^ +(?:Repeat|Debug): +(.*)/gm)].map(([, command]) => `$ ${command}\n…rank 1…\n`)
   t.is(printed.length, 2)
   await follow(t, page, {
@@ -67,8 +64,8 @@ test('the search of docs/start/explore.md finds the replaced key, and both print
   })
 })
 
-test('in docs/start/own-program.md, the first signer fails the outage and the second one passes', async (t) => {
-  await follow(t, read('docs/start/own-program.md'), {
+test('in docs/chaos/scenarios.md, the first signer fails the outage and the second one passes', async (t) => {
+  await follow(t, read('docs/chaos/scenarios.md'), {
     tools: ['python3'],
     preparation: AS_DEPENDENCY,
     failing: /no_retry/,
@@ -76,8 +73,8 @@ test('in docs/start/own-program.md, the first signer fails the outage and the se
   })
 })
 
-test('the client of docs/start/client.md generates a key through the socket, and lists it over the network', async (t) => {
-  await followOnOwnHost(t, read('docs/start/client.md'), {
+test('the client of docs/connect/aws-client.md generates a key through the socket, and lists it over the network', async (t) => {
+  await followOnOwnHost(t, read('docs/connect/aws-client.md'), {
     tools: ['pkcs11-tool'],
     checks: `$ cd / && env -u HSMLAB_DATA pkcs11-tool --module /opt/cloudhsm/lib/libcloudhsm_pkcs11.so -l -p user1:password1 -O
 …label:…first`,

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 
-/** Each file `appendix/NAME.ts` exports a function that returns the text of the page `docs/appendix/NAME.md`. */
+/** Each file `appendix/NAME.ts` exports a function that returns the text of the appendix's page of that name. */
 type Generator = Readonly<{ default: () => string }>
 
 export const REGENERATE = 'npm run docs:appendix'

@@ -10,7 +10,7 @@ import { root } from '../support/repository.ts'
 import { type CommandResult, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-export const GUIDE = 'docs/guides/node.md'
+export const GUIDE = 'docs/recipes/node.md'
 const FIRST_SECTION = 'Sign a JWT'
 
 /** The project of a reader who has followed the guide. */

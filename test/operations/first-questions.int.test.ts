@@ -4,7 +4,7 @@ import { followText } from '../support/page.ts'
 import { filesUnder, read } from '../support/repository.ts'
 
 test('the commands of the guide to users and keys work, up to a change with a quorum', async (t) => {
-  await followText(t, await startInstance(t), 'users', read('docs/guides/users-and-keys.md'), {
+  await followText(t, await startInstance(t), 'users', read('docs/connect/users-and-keys.md'), {
     tools: ['openssl', 'jq'],
     checks: '$ ! cloudhsm-cli user create --username eve --role crypto-user --password password3',
   })
@@ -13,7 +13,7 @@ test('the commands of the guide to users and keys work, up to a change with a qu
 test('the commands of the troubleshooting page explain a failure', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   t.teardown(() => instance.hsmlab('down'))
-  await followText(t, { ...instance, data: instance.folder }, 'trouble', read('docs/guides/troubleshooting.md'), {
+  await followText(t, { ...instance, data: instance.folder }, 'trouble', read('docs/operate/troubleshooting.md'), {
     tools: ['pkcs11-tool'],
     failing: /^pkcs11-tool/,
   })
@@ -22,7 +22,9 @@ test('the commands of the troubleshooting page explain a failure', async (t) => 
 test('the table of defaults has every variable that the manual names for users', (t) => {
   const namesIn = (page: string) => read(page).match(/\bHSMLAB_(?!NATS_)\w*[A-Z\d]\b/g) ?? []
   const listed = new Set(namesIn('docs/reference/defaults.md'))
-  const named = ['docs/start', 'docs/guides', 'docs/reference'].flatMap(filesUnder).flatMap(namesIn)
+  const named = filesUnder('docs')
+    .filter((page) => /^docs\/(?!appendix|recipes).*\.md$/.test(page))
+    .flatMap(namesIn)
   t.deepEqual(
     [...new Set(named)].filter((name) => !listed.has(name)),
     [],

@@ -86,7 +86,7 @@ for (const [mode, exceptions] of Object.entries(EXCEPTIONS)) {
     const lines = (await compare(t, KNOWN_ANSWERS, recorded.path)).text.trim().split('\n')
     t.deepEqual(lines.slice(0, -1), Object.values(exceptions))
     const [score = 'no score'] = /\d+ of \d+/.exec(lines.at(-1) ?? '') ?? []
-    t.regex(read('docs/reference/fidelity/README.md'), new RegExp(`\\| ${mode} +\\| ${score} `))
+    t.regex(read('docs/differences/README.md'), new RegExp(`\\| ${mode} +\\| ${score} `))
   })
 }
 

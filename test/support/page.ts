@@ -111,11 +111,11 @@ export const followSection = (
 }
 
 /**
- * Runs the commands of a page in docs/integrations in one shell, in a separate folder beside the instance's data. Checks that they print
+ * Runs the commands of a page in docs/recipes in one shell, in a separate folder beside the instance's data. Checks that they print
  * the output that the page shows. All started processes are stopped after the test.
  */
 export const followPage = (t: ExecutionContext, instance: Instance, name: string, options: PageOptions = {}) =>
-  followText(t, instance, name, read(join('docs/integrations', `${name}.md`)), options)
+  followText(t, instance, name, read(join('docs/recipes', `${name}.md`)), options)
 
 /** Like `followPage`, for any Markdown text. */
 export const followText = async (

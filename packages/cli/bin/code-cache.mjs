@@ -1,10 +1,13 @@
 /**
- * Compiles a bundle with the code that V8 compiled for it in an earlier run (docs/decisions/0007-programs-are-bundled.md).
+ * Compiles a bundle with the code that V8 compiled for it in an earlier run.
  *
  * V8 trusts cached code: it verifies no checksum, and compares only the length of the source. So an entry has a checksum, which also
  * covers the identity of the bundle, and entries are read only from a private folder.
  *
  * An entry is: CRC-32 of the identity and the rest (4 bytes), the processor time of the run that wrote it in ms (4 bytes), V8's data.
+ *
+ * Node's own cache has only the code that was compiled while a module loaded. Here each subcommand has an entry with the functions that
+ * it has run. V8 rejects code that was saved under other flags, so a program saves none after it has changed a flag.
  */
 
 // `import` would also load the modules that these load lazily, such as `fs.promises`.

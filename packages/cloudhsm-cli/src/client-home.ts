@@ -42,7 +42,7 @@ export const certificateIn = (home: string): string =>
 /** Explains why this platform has no OpenSSL engine or provider, and names an alternative. `undefined` if both are supported. */
 export const whyNoOpenssl = (): string | undefined => {
   const elsewhere = needsLinux('The OpenSSL engine or provider cloudhsm')
-  return elsewhere && `${elsewhere}\nHere, OpenSSL can load the PKCS#11 library: docs/integrations/openssl-provider.md`
+  return elsewhere && `${elsewhere}\nHere, OpenSSL can load the PKCS#11 library: docs/recipes/openssl-provider.md`
 }
 
 /** The folder with the settings of PKCS#11 programs and `cloudhsm-cli`. */
@@ -64,9 +64,8 @@ const installedFolder = (): string | undefined => {
 
 const PERMISSION: ReadonlyArray<string> = ['EACCES', 'EPERM']
 const MOUNT_HINTS: Readonly<Record<string, string>> = {
-  EROFS: '. A container needs a writable folder there: see docs/guides/compose.md#from-your-container',
-  EBUSY:
-    '. If the file is mounted into a container, leave that mount out: see docs/reference/containers.md#mounted-files',
+  EROFS: '. A container needs a writable folder there: see docs/chaos/containers.md',
+  EBUSY: '. If the file is mounted into a container, leave that mount out: see docs/chaos/containers.md#mounted-files',
 }
 
 const attempt = async (path: string, rights: string, write: () => Promise<void>): Promise<E.Either<string, void>> => {

@@ -39,7 +39,7 @@ export const mayBeHsm = ({ hostname, listener: isMarked }: Server, listener?: Li
 
 /**
  * Whether a server of the settings stands for a simulated HSM. Such an address is never dialled, because a real HSM may have it in the
- * user's network (docs/decisions/0039-each-program-is-admitted-on-its-own.md).
+ * user's network (internals/decisions/0039-each-program-is-admitted-on-its-own.md).
  */
 export const isSimulated = (server: Server, { listener, subnets }: AddressRules): boolean =>
   mayBeHsm(server, listener) && (listener?.isNamed === true || isHsmAddress(server.hostname, subnets))

@@ -119,7 +119,7 @@ static bool settle(char path[PATH_ROOM], const char *file) {
   return find_real_path(folder, real) ? join(path, real, name) : copy_path(path, file);
 }
 
-/* docs/reference/client.md gives the lookup order. A file named by CLOUDHSM_CONFIG_FILENAME is chosen even if it does not exist. */
+/* docs/connect/settings.md gives the lookup order. A file named by CLOUDHSM_CONFIG_FILENAME is chosen even if it does not exist. */
 static bool find_settings(char path[PATH_ROOM]) {
   ON_HEAP(char, other, PATH_ROOM, false);
   ON_HEAP(char, in_data, PATH_ROOM, false);

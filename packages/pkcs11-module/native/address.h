@@ -11,7 +11,7 @@ size_t count_clusters(void);
 
 /*
  * Connects `wire` to the local instance's socket or pipe, or to the servers of `cluster` in the settings.
- * docs/reference/client.md gives the lookup order.
+ * docs/connect/settings.md gives the lookup order.
  */
 bool connect_to_instance(size_t cluster, wire_t *wire);
 

@@ -1,4 +1,4 @@
-/* Recognizes the addresses of simulated HSMs, by the rule of all clients (docs/decisions/0039-each-program-is-admitted-on-its-own.md). */
+/* Recognizes the addresses of simulated HSMs, by the rule of all clients (internals/decisions/0039-each-program-is-admitted-on-its-own.md). */
 #ifndef HSMLAB_ENI_H
 #define HSMLAB_ENI_H
 

@@ -10,7 +10,7 @@
 enum { WHY_ROOM = 512, SUBNETS_ROOM = 64 * 1024 };
 
 static const char CA_HINT[] = ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt "
-                              "in place of a mounted or built-in CA: docs/reference/containers.md#mounted-files";
+                              "in place of a mounted or built-in CA: docs/chaos/containers.md#mounted-files";
 
 /* Whether a server may be either an HSM or a listener. */
 static bool is_undecided(const remote_t *remote) {

@@ -7,7 +7,7 @@ type Row = readonly [term: string, description: string]
 const INTRODUCTION = `# Commands and options of hsmlab
 
 This page has the text of every \`hsmlab COMMAND --help\`. The options of \`hsmlab up\` are also the settings of
-[\`hsmlab.yaml\`](../reference/commands.md#set-options-in-a-file). An option that a command shares with an earlier one is only named.`
+[\`hsmlab.yaml\`](../reference/README.md#set-options-in-a-file). An option that a command shares with an earlier one is only named.`
 
 const tableOf = (heading: string, rows: ReadonlyArray<Row>): ReadonlyArray<string> =>
   rows.length === 0

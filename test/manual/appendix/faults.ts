@@ -13,7 +13,7 @@ import { markdownOf, markdownTable } from '../markdown.ts'
 const INTRODUCTION = `# Catalogue of faults
 
 Inject a fault [by hand](../chaos/faults.md) or [in a scenario](../chaos/write-scenarios.md#the-timeline). Its link leads to its options.
-Required keys are bold. The effects are those under the [default rules](../reference/fidelity/README.md#strict-mode).`
+Required keys are bold. The effects are those under the [default rules](../differences/rules.md).`
 
 const HEADINGS: Readonly<Record<FaultFacts['group'], string>> = {
   outage: 'Zones, HSMs and services',

@@ -4,7 +4,7 @@ import { fact, type Facts } from './facts.ts'
 
 /** Another test compares this page with the operations of a running instance. */
 const awsFacts = (): Facts =>
-  [...read('docs/reference/aws-operations.md').matchAll(/^## (.*)\n\n.*\n\n([^#]+)/gm)].flatMap(
+  [...read('docs/appendix/aws-operations.md').matchAll(/^## (.*)\n\n.*\n\n([^#]+)/gm)].flatMap(
     ([, service = '', operations = '']) => (operations.match(/\w+/g) ?? []).map((name) => fact('aws', service, name)),
   )
 

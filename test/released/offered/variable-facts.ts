@@ -16,9 +16,7 @@ const namesIn = (paths: ReadonlyArray<string>, pattern: RegExp): ReadonlySet<str
   new Set(paths.flatMap((path) => read(path).match(pattern) ?? []))
 
 const documentedNames = (): ReadonlySet<string> => {
-  const pages = ['README.md', ...['docs', 'chaos'].flatMap(filesUnder)].filter(
-    (path) => path.endsWith('.md') && !/^docs\/(decisions|internals)\//.test(path),
-  )
+  const pages = ['README.md', ...filesUnder('docs')].filter((path) => path.endsWith('.md'))
   return namesIn(pages, new RegExp(NAME, 'g'))
 }
 

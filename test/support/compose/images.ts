@@ -126,7 +126,7 @@ export const builtContext = (): string => {
     'chaos',
   ])
     take(path)
-  for (const path of ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs']) take(path)
+  for (const path of ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs']) take(path)
   // .dockerignore leaves this example out.
   for (const path of filesUnder('examples')) if (!path.startsWith('examples/compose/')) take(path)
   for (const path of ['package.json', 'bin', 'dist/bundle']) take(join('packages/cli', path))

@@ -34,7 +34,7 @@ const neverDialled = (tool: NodeTool): string =>
   `this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or set HSMLAB_LISTENER or AWS_ENDPOINT_URL to the host of hsmlab up --listen. If hsmlab does listen at this address, run: configure-${tool} -a ADDRESS --listener`
 const LISTENER_HINT = ' (HSMLAB_LISTENER=HOST[:PORT] says where HSM addresses are resolved)'
 const CA_HINT =
-  ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt in place of a mounted or built-in CA: docs/reference/containers.md#mounted-files"
+  ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt in place of a mounted or built-in CA: docs/chaos/containers.md#mounted-files"
 
 const refuse = (message: string): E.Either<LocalError, never> => E.left({ code: 'Unreachable', message })
 

@@ -70,7 +70,7 @@ const settingsPath = (environment: Environment, tool: NodeTool): string | undefi
   return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
 }
 
-/** Finds the settings file in the lookup order that all clients use (docs/reference/client.md). */
+/** Finds the settings file in the lookup order that all clients use (docs/connect/settings.md). */
 export const findSettings = (environment: Environment, tool: NodeTool = 'cli'): SettingsFile | undefined => {
   const path = settingsPath(environment, tool)
   if (path === undefined) return undefined

@@ -85,7 +85,7 @@ export const unknownMechanism = (type: number): Rejection =>
   rejection(
     'CKR_MECHANISM_INVALID',
     `CloudHSM does not have the mechanism ${nameOf(CKM, type)}.`,
-    INSTEAD[type] ?? 'docs/reference/mechanisms.md lists those that it has.',
+    INSTEAD[type] ?? 'docs/appendix/mechanisms.md lists those that it has.',
   )
 
 export const lackingFunction = (

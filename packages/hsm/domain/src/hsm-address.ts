@@ -1,6 +1,6 @@
 /**
  * Recognizes the addresses of simulated HSMs. The C module and the JCE provider have the same rules, and a test runs all three over one
- * table (docs/decisions/0039-each-program-is-admitted-on-its-own.md).
+ * table (internals/decisions/0039-each-program-is-admitted-on-its-own.md).
  */
 import { addressNumber, addressText, parseCidr } from './cidr.ts'
 

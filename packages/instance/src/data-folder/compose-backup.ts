@@ -33,7 +33,7 @@ export const composeBackupAt = (path: string): string | undefined => {
 /** The refusal of a command that writes to its data folder, or needs a running instance. `what` says what that folder is. */
 export const onlyReadProblem = (what: string): Problem => ({
   code: 'BackupOnlyRead',
-  message: `${what}. Only events, replay, audit, and backup list and show read a Compose backup, and no command starts or changes it. To restore it, see docs/guides/backups.md#restore-under-compose`,
+  message: `${what}. Only events, replay, audit, and backup list and show read a Compose backup, and no command starts or changes it. To restore it, see docs/operate/backups.md#restore-under-compose`,
 })
 
 export const composeBackupProblem = (path: string): Problem | undefined => {

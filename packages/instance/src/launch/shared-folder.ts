@@ -15,7 +15,7 @@ export const prepareSharedFolder = async (
 ): Promise<E.Either<Problem, string | undefined>> => {
   if (given === undefined || given === '') return E.right(undefined)
   if (!system.sockets.areFiles) {
-    const message = `${system.name} has no socket files to share. For other users and containers, start hsmlab with --listen: docs/guides/network.md`
+    const message = `${system.name} has no socket files to share. For other users and containers, start hsmlab with --listen: docs/connect/network.md`
     return E.left({ code: 'SharedFolderUnavailable', message })
   }
   const folder = namedPath(given)

@@ -18,12 +18,12 @@ const CHECKPOINT = { name: 'loan' }
 const OTHER_OPTIONS = E.left({
   code: 'OptionsDiffer',
   message:
-    'The suite asks for an instance with options that hsmlab chaos explore was not given. A search uses one instance, so give the same options to hsmlab chaos explore, or put them in hsmlab.yaml.',
+    'The suite asks for an instance with options that hsmlab chaos explore was not given. It uses one instance, so give the same options to hsmlab chaos explore, or put them in hsmlab.yaml.',
 })
 const SECOND_INSTANCE = E.left({
   code: 'InstanceInUse',
   message:
-    'This process asks for a second instance, but hsmlab chaos explore uses only one. Stop the first one before you start another, or leave this test out of the search.',
+    'This process asks for a second instance, but hsmlab chaos explore uses only one. Stop the first one before you start another, or leave this test out.',
 })
 
 /**

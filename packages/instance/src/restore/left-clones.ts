@@ -1,4 +1,9 @@
-/** Ends the restores that have failed or were killed. Programs may have used a clone meanwhile, so none is removed with keys or users of its own. */
+/**
+ * Ends the restores that have failed or were killed. Programs may have used a clone meanwhile, so none is removed with keys or users of its own.
+ *
+ * A restore can die between any two AWS calls, and the next one may come from another host. So its progress is in the tags of its clone,
+ * and in no file. A clone is finished instead of undone once it has the tag `hsmlab:final`.
+ */
 import * as E from 'fp-ts/lib/Either.js'
 import { activeClusters, type BackupComparison, isLiving } from '@hsmlab/audit'
 import { type ClusterId, KEY_STORE_NEEDS } from '@hsmlab/domain'

@@ -2,7 +2,10 @@ import { readFileIfAny } from '@hsmlab/adapter-node/local'
 
 /**
  * Terraform's provider reads bucket tags from S3 Control, at `ACCOUNT.HOST`. If that name does not resolve to the endpoint, this path makes
- * the provider's SDK reject the address, with an error text that makes the provider fall back to S3. Decision 31 has the alternatives.
+ * the provider's SDK reject the address, with an error text that makes the provider fall back to S3.
+ *
+ * `HTTP_PROXY` would divert all of the shell's HTTP traffic, a public wildcard domain needs trust in its owner, and `/etc/hosts` needs
+ * root.
  */
 const TO_S3 = [
   '/%25',

@@ -7,7 +7,7 @@ const KEY_ID = '11111111-2222-4333-8444-000000000001'
 const noise = (seed: string, length: number): Buffer =>
   createHash('shake256', { outputLength: length }).update(seed).digest()
 
-/** The layout of docs/reference/formats.md, for the account 123456789012. */
+/** The layout of docs/audit/formats.md, for the account 123456789012. */
 const CIPHERTEXT = Buffer.concat([
   Buffer.from(`0100001cbe991a14${KEY_ID.replaceAll('-', '')}`, 'hex'),
   noise('sealed', 92),

@@ -112,7 +112,7 @@ const certify = (folder: string, { module, pin, env }: KeyHolder, key: TlsKey): 
   return runTool('openssl', [...args, '-out', join(folder, `${key}.pem`)], { ...env, PKCS11_MODULE_PATH: module })
 }
 
-/** Starts nginx for TLS 1.3. See docs/integrations/nginx.md. */
+/** Starts nginx for TLS 1.3. See docs/recipes/nginx.md. */
 export const startNginx = async (folder: string, place: KeyPlace): Promise<TlsServer> => {
   if (NGINX === undefined) throw new BenchFailure('nginx is not installed')
   await mkdir(folder, { recursive: true })

@@ -40,7 +40,7 @@ const CASES = [
     'a container cannot be explored',
     CONTAINER,
     undefined,
-    'its program is a Compose service. Name its image after --, as in: -- docker run --hsmlab IMAGE (docs/guides/search.md#containers)',
+    'its program is a Compose service. Name its image after --, as in: -- docker run --hsmlab IMAGE (docs/explore/programs.md#containers)',
   ],
 ] as const
 

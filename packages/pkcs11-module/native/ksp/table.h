@@ -1,6 +1,6 @@
 /*
  * The function table that Windows asks a key storage provider for. mingw-w64 lacks Microsoft's ncrypt_provider.h. The order was compared
- * with two public sources, which docs/integrations/windows-ksp.md names.
+ * with two public sources, which docs/recipes/windows-ksp.md names.
  */
 #ifndef HSMLAB_KSP_TABLE_H
 #define HSMLAB_KSP_TABLE_H

@@ -24,7 +24,7 @@ const LIMITS = {
   max_pending: { text: /slow consumer/i, fix: "Raise the server's max_pending and write_deadline." },
   permissions: {
     text: /permissions.violation/i,
-    fix: 'Give the user the permissions that docs/guides/nats.md lists, and restart hsmlab.',
+    fix: 'Give the user the permissions that docs/operate/nats.md lists, and restart hsmlab.',
   },
   max_streams: {
     text: /maximum number of streams/i,

@@ -45,7 +45,7 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
     case 'NatsRefused':
       return `The NATS server at ${failure.servers.join(', ')} ${refusalText(failure.refusal)}`
     case 'NatsDenies':
-      return `The NATS server at ${failure.server} does not let this user ${[...denied('publish', failure.publish), ...denied('subscribe', failure.subscribe)].join(', or ')}. Allow it to publish to hsmlab.>, hsmlab-feed.>, $JS.API.> and _INBOX.>, and to subscribe to hsmlab.> and _INBOX.>. docs/guides/nats.md has a narrower list.`
+      return `The NATS server at ${failure.server} does not let this user ${[...denied('publish', failure.publish), ...denied('subscribe', failure.subscribe)].join(', or ')}. Allow it to publish to hsmlab.>, hsmlab-feed.>, $JS.API.> and _INBOX.>, and to subscribe to hsmlab.> and _INBOX.>. docs/operate/nats.md has a narrower list.`
     case 'NatsLimitReached':
       return `The NATS server at ${failure.server} ${limitText(failure.refusal)} ${limitFix(failure.refusal)}`
     case 'JetStreamNotForAccount':

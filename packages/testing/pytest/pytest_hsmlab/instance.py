@@ -54,7 +54,7 @@ def find_command(root: Path, setting: list[str]) -> list[str]:
             return [os.path.abspath(program)]
     raise HsmlabError(
         f"The command hsmlab is neither in node_modules/.bin of {root} or its parents, nor on the PATH. "
-        "Install it as docs/start/install.md describes, or set hsmlab_command in pytest's configuration."
+        "Install it as docs/start/README.md describes, or set hsmlab_command in pytest's configuration."
     )
 
 

@@ -1,3 +1,12 @@
+/**
+ * Decides where a signed request may go. Variables are not enough: tests restore the environment, clients keep their first endpoint, and
+ * old SDKs ignore them.
+ *
+ * - The guard is never removed, because no runner reports when a suite's last timer has fired.
+ * - A request during the start fails instead of waiting, because its client has already chosen the shell's Region and credentials.
+ * - Only known addresses are intercepted, because a suite may sign requests for its own servers, such as MinIO.
+ */
+
 import { type ConfiguredEndpoint, SERVICE_ENDPOINTS } from '@hsmlab/instance'
 import { addressOf, isAws, isLoopback, isWithin, type SignedRequest } from './signed-request.ts'
 

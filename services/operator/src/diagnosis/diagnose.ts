@@ -12,6 +12,11 @@
  * A server that answers may still be `impaired`: it cannot keep the feed, or it is one of the explanations in step 3 or 4.
  *
  * Services need some seconds to follow a change of NATS. In that time, the components that steps 3 and 4 would blame are only `waiting`.
+ *
+ * The evidence is each service's probes of the components that it calls. The controller cannot tell its own isolation from the loss of
+ * all HSMs, and the list of injected faults lacks Docker's. Probes use existing subjects, so that users' NATS permissions hold. They are
+ * not authenticated and make no login, so no service acts on a diagnosis, and it promises no success. Only a closed link means "down",
+ * because a silent service may be paused.
  */
 
 import { andList } from '@hsmlab/base'

@@ -10,7 +10,7 @@ export type Ciphertext = Readonly<{ head: CiphertextHead; headBytes: Uint8Array;
 
 /**
  * Layout of version 1: the byte 1, the type of the key id (0: a UUID, 1: `mrk-`), the account (6 bytes), the key id (16 bytes) and the
- * material id (32 bytes). The nonce, ciphertext and tag of AES-256-GCM follow. See docs/reference/formats.md.
+ * material id (32 bytes). The nonce, ciphertext and tag of AES-256-GCM follow. See docs/audit/formats.md.
  */
 const VERSION = 1
 const MULTI_REGION = 'mrk-'

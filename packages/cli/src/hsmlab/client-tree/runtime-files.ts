@@ -43,7 +43,7 @@ export const processorCheckText = (): string => {
   return `case $(uname -m 2>&- || true) in '' | ${own}) ;; *)
   echo "hsmlab: warning: This system's processor is $(uname -m), but hsmlab's client was built for ${own}." \\
     'Its PKCS#11 and OpenSSL libraries cannot load, which programs may report as "No such file or directory".' \\
-    'Build your image for ${platform}: docs/reference/containers.md#limits' >&2
+    'Build your image for ${platform}: docs/chaos/containers.md#limits' >&2
 esac
 `
 }

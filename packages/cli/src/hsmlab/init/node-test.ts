@@ -94,7 +94,7 @@ export const nodeTest = (project: Project, runner: NodeRunner, isChosen: boolean
   const client = clientOf(project, obstacle === undefined ? runner : 'node:test')
   const isMissing = (name: string): boolean => !isInstalled(project, name) || dependencyOf(project, name) === undefined
   const steps = [
-    ...stepIf(isMissing('hsmlab'), `Add hsmlab to devDependencies: see ${hsmlabIn(project)}/docs/start/install.md`),
+    ...stepIf(isMissing('hsmlab'), `Add hsmlab to devDependencies: see ${hsmlabIn(project)}/docs/start/README.md`),
     ...stepIf(
       client === KMS_CLIENT && dependencyOf(project, client) === undefined,
       `Install the client of the first test:\n${packageManagerOf(project)} add -D ${client}`,

@@ -11,6 +11,16 @@ const HELP = `
 The command writes hsmlab.yaml and one test that injects a fault, and prints the
 remaining steps. It installs nothing, and never changes an existing file.
 
+The test uses your PKCS#11 binding or the JCE provider, if the project has one.
+Your usual command skips it under pytest (use --hsmlab), and under Maven and
+Gradle (use -Phsmlab). A Node test joins your suite, and fails without hsmlab so
+that it cannot call AWS. If the runner cannot run it safely, the test is
+hsmlab-check.mjs instead, for "node --test".
+
+The job of --ci fails if that test was skipped. It then runs your suite under
+"hsmlab run", or alone if the suite mocks AWS. For Python, it installs only
+requirements files or uv.lock.
+
 Examples:
   hsmlab init
   hsmlab init --ci -- python3 sign.py`

@@ -196,6 +196,12 @@ Columns of an HSM; a terminal gets RECORDS, LAG and DIGEST only with --all:
   LAG      the events of other HSMs that it has not yet checked for new keys
   DIGEST   a hash of its keys; HSMs with the same digest hold the same keys
 
+--all also lists the connected programs ("namedPrograms" and "awsPrograms" in
+JSON). RESTART says whether a new process would work: it checks the settings,
+the connection quota and the last 32 keys used, but not the password. FAILED
+leaves out expected errors, such as NotFound from an existence check. An AWS
+client is named after its SDK, unless you set AWS_SDK_UA_APP_ID.
+
 Examples:
   hsmlab status           find out what is broken, and how to fix it
   hsmlab status --watch   follow an outage and its recovery`

@@ -56,7 +56,7 @@ Exit codes:
   2    invalid arguments, or a scenario that cannot run
   3    hsmlab is not running on the data folder, or at HSMLAB_URL
   4    a verification found a difference, or an audit has a finding
-  5    a search or scenario was inconclusive
+  5    a scenario or "chaos explore" was inconclusive
   130  interrupted by a second Ctrl-C
 
 Examples:

@@ -18,7 +18,11 @@ An empty value means that the variable must be unset. When standard input
 closes, as it does when the suite exits or is killed, the instance is removed.
 
 Under "hsmlab run" and "hsmlab chaos explore", the instance belongs to that run,
-and has the run's options in place of those in hsmlab.yaml.
+and has the run's options in place of those in hsmlab.yaml. So does that of
+startCluster(). To keep a suite out of a run, unset HSMLAB_RUN. If a suite asks
+for a second instance or for other options, "hsmlab run" starts a new one.
+"hsmlab chaos explore" refuses other options, lets a second process wait for its
+turn, and sets HSMLAB_RUN_IN_TURN so that a runner can use only one worker.
 
 Exit codes:
   0    standard input closed, or a signal stopped the instance

@@ -1,3 +1,9 @@
+/**
+ * Heartbeats are most of the processor time of an unused instance, so they pause while no program is connected. They keep their full rate
+ * for a connected program that makes no calls: its next request could go to a failed HSM, and a request that changes state cannot be sent
+ * again. An idle client detects a lost HSM up to a second later.
+ */
+
 import { IDLE_AFTER_MILLIS, IDLE_RETRY_MILLIS, KEEP_ALIVE_MILLIS, TICK_MILLIS } from '../limits.ts'
 import { beat } from '../link/link.ts'
 import type { Cluster, Link } from '../state.ts'

@@ -27,7 +27,7 @@ export const replaceHsmHint = (hsmId: string): string =>
 
 /** A new HSM does not help, because it needs a backup, and would get the tombstones from its peers. */
 export const DELETED_KEYS_HINT =
-  'Create a cluster from an old backup, and replicate your keys to it: docs/guides/backups.md#leave-deleted-keys-behind'
+  'Create a cluster from an old backup, and replicate your keys to it: docs/operate/backups.md#leave-deleted-keys-behind'
 
 export const backupTooLargeText = (deletedKeys: number): string =>
   `A backup has no room for the records of ${groupedCountText(deletedKeys, 'deleted key')}.`

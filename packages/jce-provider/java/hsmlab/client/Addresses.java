@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Tells the addresses of simulated HSMs from those of hsmlab's listener, by the rule of all clients
- * (docs/decisions/0039-each-program-is-admitted-on-its-own.md). A simulated address is never dialled, because a real HSM may have it.
+ * (internals/decisions/0039-each-program-is-admitted-on-its-own.md). A simulated address is never dialled, because a real HSM may have it.
  */
 final class Addresses {
   static final String NEVER_DIALLED =

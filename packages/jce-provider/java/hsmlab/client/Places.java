@@ -8,7 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Finds the settings and the hsmlab instance in the lookup order that all clients use (docs/reference/client.md). */
+/** Finds the settings and the hsmlab instance in the lookup order that all clients use (docs/connect/settings.md). */
 public final class Places {
   private static final String NAME = "cloudhsm-jce.cfg";
   private static final String SETTINGS = "etc/" + NAME;

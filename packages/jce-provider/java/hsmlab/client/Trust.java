@@ -16,7 +16,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class Trust extends X509ExtendedTrustManager {
   private static final String HINT = ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt "
-      + "in place of a mounted or built-in CA: docs/reference/containers.md#mounted-files";
+      + "in place of a mounted or built-in CA: docs/chaos/containers.md#mounted-files";
 
   private final Path file;
   private final List<X509Certificate> anchors;

@@ -81,7 +81,7 @@ final class Instance {
     }
     throw new IOException(
         "The command hsmlab is neither in node_modules/.bin of " + here + " or its parents, nor on the PATH."
-            + " Install it as docs/start/install.md describes, or set the system property hsmlab.command.");
+            + " Install it as docs/start/README.md describes, or set the system property hsmlab.command.");
   }
 
   private void readStderr() {

@@ -1,7 +1,7 @@
 import type { NotedCheckpoint } from '@hsmlab/transparency-log'
 import type { CheckResult } from './check-result.ts'
 
-/** The extension lines of a checkpoint that is signed after this number of resets. See docs/decisions/0042-a-record-outlasts-resets.md. */
+/** The extension lines of a checkpoint that is signed after this number of resets. See internals/decisions/0042-a-record-outlasts-resets.md. */
 export const resetLines = (resets: number): ReadonlyArray<string> => (resets === 0 ? [] : [`resets ${resets}`])
 
 /** The number of resets before the checkpoint was signed. */

@@ -10,6 +10,8 @@
  *
  * The resource comes from the starting state, from the run itself, or from the other copy in a race, and each origin has its own evidence.
  * The loss is only "possible" if nothing shows that the data had a value. The user's check then decides.
+ *
+ * These rules prefer a missed bug to a false report, because users switch off a check that fails correct programs.
  */
 
 import type { Resource } from '@hsmlab/audit'

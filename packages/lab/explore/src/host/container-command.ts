@@ -51,7 +51,7 @@ export const containerProblem = (command: Command): Problem | undefined => {
   if (cause === undefined) return undefined
   return {
     code: 'InvalidArgument',
-    message: `${cause}. Start the program with: docker run --hsmlab IMAGE (docs/guides/search.md#containers)`,
+    message: `${cause}. Start the program with: docker run --hsmlab IMAGE (docs/explore/programs.md#containers)`,
   }
 }
 

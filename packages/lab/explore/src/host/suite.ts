@@ -10,6 +10,9 @@ import type { Lab } from '../trial/lab.ts'
  * Follows a run that may be a test suite. A reset discards the logs, so the state is read before and after each one, while the suite
  * waits. If the suite names its tests, the calls are numbered within each test. If one test is selected, the faults last from its
  * beginning to its end, and nothing else of the run is looked at.
+ *
+ * Keeping the logs of every reset instead would slow down all suites. A named test has its own clean runs, so that its call numbers do
+ * not depend on other tests.
  */
 
 /** The instance on which the run takes place. The methods reject with `LabFailure`. */

@@ -1,3 +1,12 @@
+/**
+ * The scenario engine stages an incident, and the rules of `chaos explore` evaluate it, so that the two cannot disagree about a program.
+ * No verdict may depend on the machine's speed: budgets are counted in runs, and a server is down only after a long wait, because counts
+ * cannot tell an open circuit breaker from a broken connection.
+ *
+ * An incident must also run on an instance without resets, so its clean runs are the last runs before the fault. Under Compose, a run
+ * restores the HSMs' addresses instead, because an image with a fixed address must start before each incident.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/base'
 import type { AsyncResult } from '@hsmlab/operator-api'

@@ -69,7 +69,7 @@ const clientsOf = (
     return E.left(
       program === undefined
         ? 'it has neither a program nor a client of the kind command. Name your command after --'
-        : 'its program is a Compose service. Name its image after --, as in: -- docker run --hsmlab IMAGE (docs/guides/search.md#containers)',
+        : 'its program is a Compose service. Name its image after --, as in: -- docker run --hsmlab IMAGE (docs/explore/programs.md#containers)',
     )
   }
   if (load.length === 0 && program === undefined) return E.right([{ name: 'command', subject: { command } }])

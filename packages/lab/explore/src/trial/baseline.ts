@@ -1,3 +1,10 @@
+/**
+ * A program that destroys its key can still exit with 0, so the state changes of each run are compared with those of three clean runs.
+ * Two start from the saved state, and their differences are noise. The third continues after the second, so that a program that creates a
+ * key in every run is not reported after a crash. A program cannot clean up while its calls fail, so leftovers count only after a
+ * further, successful run.
+ */
+
 import { LONG_TIMEOUT_MILLIS, OK, READY_MILLIS, type Subject } from '@hsmlab/scenario/engine'
 import { type Changes, changesOf, nameKey } from '../compare/changes.ts'
 import type { RecordedRun } from '../compare/losses.ts'

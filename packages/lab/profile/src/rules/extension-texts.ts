@@ -1,7 +1,7 @@
 import type { Extension } from '@hsmlab/ports'
 import { LENIENCY_TEXTS } from './leniency-texts.ts'
 
-/** What the program did, and what it must do on AWS. docs/reference/fidelity has the sources. */
+/** What the program did, and what it must do on AWS. docs/appendix/differences.md has the sources. */
 export const EXTENSION_TEXTS: Readonly<Record<Extension, readonly [evidence: string, advice: string]>> = {
   'copy-object': [
     'C_CopyObject succeeded because of the switch --copy-object.',

@@ -1,6 +1,6 @@
 import type { Leniency } from '@hsmlab/ports'
 
-/** What the program did, and what it must do on AWS. docs/reference/fidelity/README.md has the sources. */
+/** What the program did, and what it must do on AWS. docs/appendix/differences.md has the sources. */
 export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: string, advice: string]>> = {
   failover: [
     'A call moved to another HSM, because its HSM was lost or silent.',

@@ -70,7 +70,7 @@ const whyNone = (evidence: HitEvidence): string => {
     return 'The cluster has too few HSMs for this incident.'
   if (hasMissedItsCall(evidence)) return 'No call of the program was in flight at that HSM.'
   if (incident?.needs === 'configure' && evidence.scenario.program?.service !== undefined)
-    return "The container's client did not depend on HSM addresses. Give it the settings of your deployment: docs/guides/compose.md#from-your-container"
+    return "The container's client did not depend on HSM addresses. Give it the settings of your deployment: docs/chaos/containers.md"
   if (incident?.needs === 'configure')
     return 'The client did not depend on HSM addresses. Name the command that writes them in your deployment with --configure.'
   if (incident !== undefined) return 'The program made no call that this incident affects.'

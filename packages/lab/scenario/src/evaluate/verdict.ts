@@ -3,6 +3,10 @@
  *
  * "Nothing failed" is not enough for a pass: a fault that hit no call, or a client that never worked, fails no assertion either. Such a
  * run is inconclusive. The exit code, the text, the page and the JUnit file all show the verdict of `verdictOf`, and derive none of their own.
+ *
+ * A verdict does not depend on the machine's speed, so a failure is explained by any fault since its thread last succeeded. A failure
+ * without a known cause is only a warning, because an outage can be too short for the operator to see. An unchecked assertion fails,
+ * because the user asked for it.
  */
 
 import { countText } from '@hsmlab/base'

@@ -143,6 +143,6 @@ export const requireOwnSettings = async (
   return notRun(
     `hsmlab's mounts hide the settings of the service ${program.service}, and its start configured no HSM address: ${hidden.right.join('; ')}. ` +
       'On AWS, a client with fixed addresses cannot start after those HSMs were replaced. Run the configure tool with --cluster-id in the entrypoint. ' +
-      `To test the hidden settings, or to skip ${name}, see docs/reference/containers.md#built-in-settings`,
+      `To test the hidden settings, or to skip ${name}, see docs/chaos/containers.md#built-in-settings`,
   )
 }

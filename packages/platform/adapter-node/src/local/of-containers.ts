@@ -37,4 +37,4 @@ export const upCommand = (dataDirectory: string, ...options: ReadonlyArray<strin
   isOfContainers(dataDirectory) ? composeCommandOf(dataDirectory, 'up --wait') : ['hsmlab up', ...options].join(' ')
 
 export const COMPOSE_BACKUP_HINT =
-  'To back up or restore a Compose project, stop it and copy all its volumes: see docs/guides/backups.md#back-up-under-compose'
+  'To back up or restore a Compose project, stop it and copy all its volumes: see docs/operate/backups.md#back-up-under-compose'

@@ -1,3 +1,8 @@
+/**
+ * Only slow work runs on threads, and all HSMs of a process share one event loop. Passing a request to a thread and back costs more than
+ * a P-256 signature, so a thread for each zone lowers the rate. That may change if an operation on the loop takes well over 100 µs.
+ */
+
 import { Worker } from 'node:worker_threads'
 import type { CryptoResult } from '@hsmlab/crypto'
 import { refuse } from '@hsmlab/pkcs11'

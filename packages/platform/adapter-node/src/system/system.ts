@@ -20,7 +20,7 @@ export interface Sockets {
 
 /** File operations. All of them reject with the system's error. */
 export interface Files {
-  /** Makes a file, or the entries of a folder, durable. docs/guides/systems.md has the guarantees on systems that cannot sync folders. */
+  /** Makes a file, or the entries of a folder, durable. docs/operate/systems.md has the guarantees on systems that cannot sync folders. */
   readonly sync: (path: string) => Promise<void>
   /** The `open` flag that makes each write durable when it returns. If there is none, the writer must sync. */
   readonly syncedWrites: number | undefined

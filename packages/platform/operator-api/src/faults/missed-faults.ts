@@ -27,8 +27,8 @@ export const missedFaultsOf = (faults: ReadonlyArray<MissedFault>, isRequired: b
     `hsmlab: ${countText(faults.length, 'fault')} hit no call.`,
     ...faults.map(describe),
     isRequired
-      ? 'require-hit makes this a failure. If the test expects no call, see docs/reference/test-kits.md#faults-that-hit-no-call'
-      : 'The setting require-hit makes this a failure: docs/reference/test-kits.md#faults-that-hit-no-call',
+      ? 'require-hit makes this a failure. If the test expects no call, see docs/testing/instances.md#faults-that-hit-no-call'
+      : 'The setting require-hit makes this a failure: docs/testing/instances.md#faults-that-hit-no-call',
   ]
   return { faults, summary: lines.join('\n'), isFailure: isRequired }
 }

@@ -46,13 +46,13 @@ export const API_OPERATIONS = {
   listFaults: {
     method: 'GET',
     path: '/v1/faults',
-    summary: 'List the active faults, and the last that have ended',
+    summary: 'List the active faults, and the last 1,000 that have ended',
     result: chaosList.result,
   },
   injectFault: {
     method: 'POST',
     path: '/v1/faults',
-    summary: 'Start a fault; it holds when the answer comes',
+    summary: 'Inject a fault, and return its id once it is in effect',
     body: 'fault',
     result: chaosInject.result,
   },
@@ -134,14 +134,15 @@ export const API_OPERATIONS = {
   getRecording: {
     method: 'GET',
     path: '/v1/recording',
-    summary: 'List the recorded calls in order, one page at a time',
+    summary: 'List up to 500 recorded calls in order; pass `next` as `from` for more',
     query: { from: FROM_PARAM },
     result: recordedCalls.result,
   },
   getKeyStory: {
     method: 'GET',
     path: '/v1/key-story',
-    summary: 'Tell the story of a key; `story` is what `hsmlab audit key --json` prints, less what `omitted` counts',
+    summary:
+      'Return the history of a key in `story`, as `hsmlab audit key --json` prints it; `omitted` counts the lines that were cut',
     query: KEY_HISTORY_PARAMS,
     required: ['name'],
     result: CONTROL_METHODS.keyStory.result,
@@ -156,7 +157,7 @@ export const API_OPERATIONS = {
   listFindings: {
     method: 'GET',
     path: '/v1/findings',
-    summary: 'List what is unsafe; `report` is what `hsmlab audit findings --json` prints, less what `omitted` counts',
+    summary: 'Return the `report` of `hsmlab audit findings --json`; `omitted` counts the findings that were cut',
     query: FINDINGS_PARAMS,
     result: CONTROL_METHODS.findings.result,
   },

@@ -5,7 +5,12 @@ import type { ResultOf } from '../wire/method.ts'
 const SLOTS_MAX = 1000
 
 /** The test kits keep the state of each class or module in a numbered checkpoint. */
-export const SLOT_PARAM = numberParam('SLOT', 'the number of a further checkpoint', 1, SLOTS_MAX)
+export const SLOT_PARAM = numberParam(
+  'SLOT',
+  'the number of a further checkpoint; a reset to it discards a newer main checkpoint',
+  1,
+  SLOTS_MAX,
+)
 
 /** The parameters of `checkpoint` and `reset`. Without a slot, they use the user's checkpoint. */
 export const checkpointIn = (slot: number | undefined): Readonly<{ name?: string }> =>

@@ -1,6 +1,8 @@
 /**
  * Events hold masked keys and password verifiers, so they are never printed whole. Each type of event has a line, which lists the members
  * that may be printed. A table that lacks a type, or names a member with bytes in it, does not compile.
+ *
+ * A filter of secret names would print a new secret member until somebody noticed it.
  */
 
 import { type Base64, isObject, isoTime } from '@hsmlab/base'

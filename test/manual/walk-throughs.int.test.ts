@@ -1,0 +1,29 @@
+import { dirname } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { makeHome } from '../support/instance.ts'
+import { followText, type PageOptions } from '../support/page.ts'
+import { read } from '../support/repository.ts'
+import { findTool } from '../support/tools.ts'
+
+/** Types the pages that start their own instance, in an empty folder. */
+const follow = async (t: ExecutionContext, page: string, options: PageOptions): Promise<boolean> =>
+  followText(t, { data: (await makeHome(t)).folder, env: process.env }, 'page', read(page), options)
+
+test('the settings file of the reference chooses the data folder and the Region', async (t) => {
+  await follow(t, 'docs/reference/README.md', {
+    preparation: "trap 'hsmlab down' EXIT",
+    checks: '$ test -d .hsmlab-test && ! test -e .hsmlab',
+  })
+})
+
+test('a rule of AWS refuses a key that is not private, and the corrected command succeeds', async (t) => {
+  await follow(t, 'docs/differences/README.md', { tools: ['pkcs11-tool'] })
+})
+
+test('the Python program signs through PyKCS11', async (t) => {
+  await follow(t, 'docs/connect/pkcs11.md', {
+    tools: ['pytest with PyKCS11'],
+    preparation: `PATH='${dirname(findTool('pytest with PyKCS11') ?? '/')}':$PATH`,
+    upTo: 'Code that ships: pkcs11js',
+  })
+})
