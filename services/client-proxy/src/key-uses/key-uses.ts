@@ -43,6 +43,7 @@ type Batch = Readonly<{ from: number; events: ReadonlyArray<UseEvent>; at?: numb
 type Disclosure = { readonly event: UseEvent; isStored: boolean }
 
 const RETRY_MILLIS = 2000
+/** A read in the clear fails if its record is not stored in this time. A late write can still record the failed read. */
 export const DISCLOSURE_MILLIS_MAX = 10_000
 
 const notStored = (trouble: LogTrouble | undefined): Rejection =>

@@ -54,9 +54,13 @@ const DETECTION_MICROS = 3_000_000
 const RELINK_MICROS = 5_000_000
 /** The time that the services get to connect to a component that has started again. */
 const STARTUP_MICROS = 5_000_000
-/** Each outage adds to the score of its components. At `SCORE_MAX`, their next outage is intermittent. */
+/**
+ * Each outage adds to the score of its components. At `SCORE_MAX`, their next outage is intermittent: after four short outages, or twelve
+ * longer ones.
+ */
 const SCORE_MAX = 12
 const SHORT_OUTAGE = { microsMax: 7_000_000, score: 3 }
+/** An outage also becomes intermittent after this many changes. */
 const CHANGES_MAX = 6
 /** A score expires and an intermittent outage ends after this time. It exceeds the longest pause of the fault `flap`. */
 const QUIET_MICROS = 70_000_000

@@ -15,6 +15,13 @@ const CREATE_HELP = `
 AWS has no such call. It takes a backup daily, and when an HSM is added or
 removed. A backup comes from one HSM, so the command warns if the HSMs disagree.`
 
+const SHOW_HELP = `
+"Access that would come back" ("access" in JSON) lists each protection that the
+backup lacks. A deleted key or user is compared with its last state.
+
+The exit code is 1 if the backup cannot be restored, or if a log that the
+comparison needs cannot be read. The list may then be incomplete.`
+
 const RESTORE_HELP = `
 Without --key or --replace, the command only shows the difference.
 
@@ -63,6 +70,7 @@ export const addBackupCommands = (program: Command, context: Context): void => {
   commandUnder(backup, 'show', 'Show what a restore would do; hsmlab may be stopped')
     .argument(...ID)
     .addOption(clusterOption())
+    .addHelpText('after', SHOW_HELP)
     .showHelpAfterError(USAGE_HINT)
     .action(show)
   commandUnder(backup, 'restore', 'Bring back a key, or replace the cluster')

@@ -37,13 +37,24 @@ Example:
   hsmlab invite us-east-1b    prints the token
   hsmlab join TOKEN           on the other host`
 
+const JOIN_HELP = `
+Repeating the first command with its token is harmless, so a service manager can
+run it. Use --restore for one start only: the replaced folder is refused from
+then on.
+
+The service stops only if the operator refuses it. After a timeout or an error,
+it keeps running and reconnects.`
+
 const FORGET_HELP = `
 The service then starts on the operator's host, unless it is a client proxy:
   a zone              the controller replaces its HSMs, and the new HSMs get the
                       keys from the other zones
   audit-sink          the audit log is rebuilt from the HSMs
   controller, region  the service starts empty. If you have a backup of its data
-                      folder, use "hsmlab join --restore" instead`
+                      folder, use "hsmlab join --restore" instead
+
+Without the controller's data, the old HSMs stay in their zones' folders, and
+the next "hsmlab up" creates a new ready-made cluster.`
 
 const joinHere = async (context: Context, token: string | undefined, options: Join): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
@@ -84,6 +95,7 @@ const addJoinCommand = (program: Command, context: Context): void => {
       'port on which an HSM node, the audit sink or a proxy serves /metrics',
       wholeNumber(1, 65_535),
     )
+    .addHelpText('after', JOIN_HELP)
   for (const option of [...natsCredentialOptions(), ...switchOptions()]) join.addOption(option)
   join.action(async (typed: string | undefined, options: Join) => {
     const token = typed ?? (context.io.environment['HSMLAB_JOIN_TOKEN'] || undefined)
