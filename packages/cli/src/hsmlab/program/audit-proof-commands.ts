@@ -30,6 +30,8 @@ snapshot, a log group, or s3://BUCKET for that bucket's default key. --from and
 --to filter actions and holders; attributes and dependants are the current ones.
 
 The exit code is 4 if a log cannot be read, or a record cannot be proved.
+The log of an HSM that has left its cluster, or of an unreachable audit sink,
+is only reported as INCOMPLETE.
 
 Examples:
   hsmlab audit key alias/payroll --from tuesday --to tuesday
@@ -39,7 +41,8 @@ Examples:
   hsmlab audit check history.json`
 
 const USER_EXAMPLES = `
-A role selects all its sessions. The exit code is 4 if a log cannot be read.
+A role selects all its sessions. The exit code is 4 if a log cannot be read,
+except that of a former HSM of the cluster, or of an unreachable audit sink.
 
 Examples:
   hsmlab audit user bob --from yesterday
@@ -59,6 +62,7 @@ Beside NAME.html, the command writes:
   NAME-holders.csv  who could use each token key in the period
   NAME-uses.csv     the counts of uses, and the calls to KMS keys
   NAME.csv          every audit record of every HSM, with its user and key label
+In a row of the kind holder, the two times are the start and end of the access.
 Text that a spreadsheet would treat as a formula is prefixed with an apostrophe.`
 
 /** Registers `audit key`, `user`, `checkpoint`, `prove`, `check` and `report`. */

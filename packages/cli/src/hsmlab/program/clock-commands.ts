@@ -16,8 +16,8 @@ const forwardArgument = (text: string): number => {
 const NOTE = `
 The Region's time is the simulated time of the AWS services. It drives key
 rotation and deletion, backups and other scheduled work, and it is the time in
-records and API responses. Request signatures, session tokens and certificates
-use the machine's clock. The Region's time cannot be moved back.`
+records and API responses. Request signatures, certificates and the Expiration
+of STS sessions use the machine's clock. Only a reset moves the time back.`
 
 /** Registers `clock` and `clock forward`. */
 export const addClockCommands = (program: Command, context: Context): void => {

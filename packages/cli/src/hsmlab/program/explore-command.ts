@@ -65,7 +65,7 @@ const addProgramOptions = (command: Command): Command =>
       shellLine,
     )
     .option('--check <COMMAND>', 'shell command that verifies the result after each run, without faults', shellLine)
-    .option('--input <FILE>', "file for the program's standard input")
+    .option('--input <FILE>', "file for the program's standard input [none]")
     .option('--scenario <FILE>', 'take the setup, deployment, program, clients and check from this scenario')
     .option(
       '--timeout <TIME>',

@@ -22,6 +22,7 @@ error. A line that matches nothing is reported, and is "stale" in --json.
 
 Before you run a suggested fix, load the variables of "hsmlab env", and set
 PASSWORD. Some fixes also need NEW_PASSWORD, or a file in KEY_MATERIAL.
+AWS commands need credentials of the account that owns the key or cluster.
 
 SARIF leaves out accepted findings. A finding whose severity differs from its
 rule's has a rule id such as once-extractable-key.low; accept it without .low.
@@ -35,7 +36,8 @@ Exit codes:
 const INVENTORY_HELP = `
 The list has the token keys of all active clusters, and the KMS keys of all
 accounts and Regions. "breaks" marks RSA and elliptic curves, including Ed25519.
-The size of an ML-DSA or ML-KEM key is that of its public key.
+The size of an ML-DSA or ML-KEM key is that of its public key. The age is
+measured on the simulated clock. The last use is unknown if uses may be missing.
 
 CycloneDX has no key material. The owner, the last use and the quantum risk are
 properties with the prefix "hsmlab:".`

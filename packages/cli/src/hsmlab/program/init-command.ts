@@ -11,7 +11,9 @@ const HELP = `
 The command writes hsmlab.yaml and one test that injects a fault, and prints the
 remaining steps. It installs nothing, and never changes an existing file.
 
-The test uses your PKCS#11 binding or the JCE provider, if the project has one.
+The test uses pkcs11js, graphene-pk11, node-webcrypto-p11, PyKCS11,
+python-pkcs11 or the JCE provider, if the project has one. Otherwise it uses
+SunPKCS11, KMS or hsmlab/client.
 Your usual command skips it under pytest (use --hsmlab), and under Maven and
 Gradle (use -Phsmlab). A Node test joins your suite, and fails without hsmlab so
 that it cannot call AWS. If the runner cannot run it safely, the test is

@@ -200,7 +200,8 @@ Columns of an HSM; a terminal gets RECORDS, LAG and DIGEST only with --all:
 JSON). RESTART says whether a new process would work: it checks the settings,
 the connection quota and the last 32 keys used, but not the password. FAILED
 leaves out expected errors, such as NotFound from an existence check. An AWS
-client is named after its SDK, unless you set AWS_SDK_UA_APP_ID.
+client is named after its SDK, unless you set AWS_SDK_UA_APP_ID. A program
+stays listed for five minutes after a failed call.
 
 Examples:
   hsmlab status           find out what is broken, and how to fix it

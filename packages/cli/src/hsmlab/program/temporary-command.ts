@@ -16,6 +16,7 @@ This command is for test suites that start their own instance. When the instance
 is ready, the command prints the variables of "hsmlab env" as one line of JSON.
 An empty value means that the variable must be unset. When standard input
 closes, as it does when the suite exits or is killed, the instance is removed.
+Ctrl-C stops it only at a terminal, so that an interrupted suite can clean up.
 
 Under "hsmlab run" and "hsmlab chaos explore", the instance belongs to that run,
 and has the run's options in place of those in hsmlab.yaml. So does that of
@@ -23,6 +24,8 @@ startCluster(). To keep a suite out of a run, unset HSMLAB_RUN. If a suite asks
 for a second instance or for other options, "hsmlab run" starts a new one.
 "hsmlab chaos explore" refuses other options, lets a second process wait for its
 turn, and sets HSMLAB_RUN_IN_TURN so that a runner can use only one worker.
+An instance with its own --fixtures, --from, --mode, --region, --hsms or --empty
+does not start from the run's state.
 
 Exit codes:
   0    standard input closed, or a signal stopped the instance

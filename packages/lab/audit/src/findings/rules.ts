@@ -42,7 +42,7 @@ export const RULES = {
     severity: 'high',
     title: 'A key can be extracted through an unsafe trusted key',
     finds:
-      'A key with wrap-with-trusted that its owner can currently wrap under a trusted key, in a way that lets someone recover its value. To prevent that, the CKA_UNWRAP_TEMPLATE of the trusted key must set CKA_EXTRACTABLE to false, or both CKA_WRAP_WITH_TRUSTED and CKA_SENSITIVE to true.',
+      'A key with wrap-with-trusted that its owner can currently wrap under a trusted key, in a way that lets someone recover its value. To prevent that, even a trusted key that follows rules 2 to 5 needs a CKA_UNWRAP_TEMPLATE if it may unwrap. The template must set CKA_EXTRACTABLE to false, or both CKA_WRAP_WITH_TRUSTED and CKA_SENSITIVE to true.',
     source: TRUSTED_KEYS,
   },
   'exported-key': {
@@ -95,7 +95,7 @@ export const RULES = {
     severity: 'high',
     title: 'A key policy allows everybody',
     finds:
-      'A policy, including its Deny statements, under which a stranger can call the key. A stranger is outside the accounts, organizations and networks (at most /8, or /32 for IPv6) that the policy names, and chooses its role name, tags, encryption context and kms:ViaService. The rule is undecided if only a condition that hsmlab cannot evaluate keeps strangers out.',
+      'A policy, including its Deny statements, under which a stranger can call the key. A stranger is outside the accounts, organizations and networks (no wider than /8, or /32 for IPv6) that the policy names, and chooses its role name, tags, encryption context and kms:ViaService. Only operations that work across accounts count. The rule is undecided if only a condition that hsmlab cannot evaluate, such as one on aws:VpcSourceIp, keeps strangers out.',
     source: KMS,
   },
   'deleting-key-with-data': {
@@ -135,7 +135,7 @@ export const RULES = {
     severity: 'high',
     title: 'An alarm fires while all is well, or misses a lost HSM',
     finds:
-      'An alarm on HsmUnhealthy that misses a lost HSM, or one on it or HsmUsersAvailable that fires while all HSMs are healthy. Alarms that also read other namespaces, or metrics of hsm1.medium, are skipped.',
+      'An alarm on HsmUnhealthy that misses a lost HSM, or one on it or HsmUsersAvailable that fires while all HSMs are healthy. Alarms that also read other namespaces, or metrics of hsm1.medium, are skipped. Accept an alarm that is meant for two lost HSMs, or for missing data.',
     source: METRICS,
   },
   'deleting-key-in-setting': {

@@ -54,11 +54,11 @@ export const FAULT_EFFECTS: Readonly<Record<FaultName, string>> = {
     "The client refuses new connections to that HSM, as on AWS. Programs share the client proxy's open connections, so add restart-hsm.",
 
   'replace-hsm':
-    'The old HSM is deleted with its session keys when the new one is ACTIVE, and calls in flight to it fail. The command waits up to 45 s for that. A heal does not undo the replacement.',
+    'The new HSM is in the same zone. The old HSM is deleted with its session keys when the new one is ACTIVE, and calls in flight to it fail. The command waits up to 45 s for that, but returns earlier under slow-join or --time-scale real. A heal does not undo the replacement.',
   backup:
-    'Until the heal, cryptographic calls fail with CKR_FUNCTION_FAILED, beginning with the first call to each HSM. No other HSM takes them over, so a program must retry each call. Other backups fail no calls.',
+    'Every ACTIVE cluster is backed up. Until the heal, cryptographic calls fail with CKR_FUNCTION_FAILED, beginning with the first call to each HSM. No other HSM takes them over, so a program must retry each call. Other backups fail no calls.',
   throttle:
-    'The HSMs answer cryptographic operations with code 187. The client retries three times, and then reports an error. Logins, searches and reads of attributes still work.',
+    'The HSMs answer cryptographic operations with code 187, including key generation and random numbers. The client retries three times, and then reports an error. Logins, searches and reads of attributes still work.',
   'slow-join':
     'A user or password that changes meanwhile is missing on the new HSM. In strict mode, a join after CreateHsm takes 5 s even without this fault.',
   'slow-activation':
