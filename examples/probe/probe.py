@@ -455,7 +455,7 @@ def answer(slot, *question):
 def load(path):
     library, table = c.CDLL(path), c.POINTER(c.c_void_p)()
     if not hasattr(library, "C_GetFunctionList") or library.C_GetFunctionList(c.byref(table)) != 0:
-        raise Failure(f"{path} is no PKCS#11 library. AWS's is /opt/cloudhsm/lib/libcloudhsm_pkcs11.so.")
+        raise Failure(f"{path} is not a PKCS#11 library. AWS's is /opt/cloudhsm/lib/libcloudhsm_pkcs11.so.")
     functions.update({name: c.CFUNCTYPE(c.c_ulong)(table[1 + position]) for name, position in FUNCTIONS.items()})
 
 
@@ -507,7 +507,7 @@ def compare(options):
             recording.read_file(file)
     mode = actual.get("about", "mode", fallback="")
     if mode not in actual:
-        raise Failure(f"{options.actual} is no recording of this probe. Give the known answers first.")
+        raise Failure(f"{options.actual} is not a recording of this probe. Give the known answers first.")
     # A section's name is its modes, and optionally a colon and its source.
     sections = [section for section in expected if mode in section.partition(":")[0].split()]
     answers = [(name, value) for section in sections for name, value in expected[section].items() if not value.startswith("not asked")]

@@ -227,7 +227,7 @@ test.serial(
     })
     t.like(await home.hsmlab('audit', 'findings', '--key-manager', 'user2'), {
       status: 1,
-      stderr: 'hsmlab: The key manager user2 is no crypto user of any cluster. Did you mean user1?\n',
+      stderr: 'hsmlab: The key manager user2 is not a crypto user of any cluster. Did you mean user1?\n',
     })
 
     await up(t, home)

@@ -68,6 +68,6 @@ test('XML requests and responses are converted, and errors have their code and s
   t.deepEqual(await aws('get-object-tagging', ...object), { TagSet })
   await t.throwsAsync(aws('get-object', '--bucket', 'b', '--key', 'other', 'x'), { message: /\(NoSuchKey\)/ })
   await t.throwsAsync(aws('delete-bucket', '--bucket', 'b'), {
-    message: /MethodNotAllowed|is no operation of Amazon S3/,
+    message: /MethodNotAllowed|is not an operation of Amazon S3/,
   })
 })

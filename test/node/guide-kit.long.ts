@@ -7,7 +7,7 @@ import { followGuide } from './guide-setup.ts'
 
 test("the provider follows each file's cluster through resets, although the shell names another instance", async (t) => {
   if (!hasTools(t, 'vitest', 'jest')) return
-  const project = await followGuide(t, await startInstance(t), ['Test with the kit'])
+  const project = await followGuide(t, await startInstance(t), ['Test with hsmlab/testing'])
   if (project === undefined) return
   await project.copy('kit-suite.cjs')
   const files = {

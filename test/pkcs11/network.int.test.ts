@@ -48,7 +48,7 @@ test.serial('an unusable --listen address is refused with the cause and a hint',
   )
   t.is(
     (await start('192.0.2.1')).text,
-    'hsmlab: 192.0.2.1 is no address of this machine. Choose one with --listen; 0.0.0.0 is all of them.\n',
+    'hsmlab: 192.0.2.1 is not an address of this machine. Choose one with --listen; 0.0.0.0 is all of them.\n',
   )
   t.regex((await start('everywhere')).text, /An address of this machine, such as 127\.0\.0\.1/)
 })

@@ -180,7 +180,7 @@ test.serial('a --host address that this machine does not have is reported with a
   t.is(refused.status, 1)
   t.is(
     refused.text,
-    'hsmlab: 192.0.2.77 is no address of this machine. Choose one with --host; 0.0.0.0 is all of them.\n',
+    'hsmlab: 192.0.2.77 is not an address of this machine. Choose one with --host; 0.0.0.0 is all of them.\n',
   )
 })
 

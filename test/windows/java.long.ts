@@ -189,7 +189,7 @@ test('the JCE provider reports invalid environment variables', async (t) => {
     Object.assign(env, variables)
     return (await java('keytool', '-list', '-v', ...store)).text
   }
-  t.regex(await refusal({ HSMLAB_DATA: '"C:\\in quotes"' }), /HSMLAB_DATA is no path/)
+  t.regex(await refusal({ HSMLAB_DATA: '"C:\\in quotes"' }), /HSMLAB_DATA is not a path/)
   t.regex(await refusal({ HSMLAB_DATA: 'C:\\nothing' }), /no hsmlab answers in C:\\nothing; is it up/)
   await writeFile(join(cwd, 'file'), 'kept')
   t.regex(await refusal({ HSMLAB_PKCS11_SOCKET: 'file' }), /a named pipe begins with/)

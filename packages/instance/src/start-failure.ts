@@ -74,7 +74,7 @@ const describeEndpoint = (host: string, port: number, cause: unknown): string =>
       return `Port ${port} on ${host} is in use. Choose another one with --port, or --port 0 for any.`
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
-      return `${host} is no address of this machine. Choose one with --host; 0.0.0.0 is all of them.`
+      return `${host} is not an address of this machine. Choose one with --host; 0.0.0.0 is all of them.`
     default:
       return `Port ${port} on ${host} cannot be listened on: ${systemReason(inner)}.`
   }
@@ -91,7 +91,7 @@ const describeListener = (host: string, port: number, cause: unknown): string =>
       return `Port ${port} of ${host} is in use: PKCS#11 programs cannot connect there. Choose another port with --listen ${host}:PORT.`
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
-      return `${host} is no address of this machine. Choose one with --listen; 0.0.0.0 is all of them.`
+      return `${host} is not an address of this machine. Choose one with --listen; 0.0.0.0 is all of them.`
     default:
       return `PKCS#11 programs cannot connect to port ${port} of ${host}: ${systemReason(cause)}.`
   }

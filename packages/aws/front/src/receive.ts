@@ -49,7 +49,7 @@ export const decompressRequest = async (
 ): Promise<E.Either<AwsError, HttpRequest>> => {
   const isPacked = gunzip !== undefined && request.body.length > 0 && request.headers['content-encoding'] === 'gzip'
   if (!isPacked) return E.right(request)
-  const why = `The body is no gzip, or has more than ${UNPACKED_SIZE_MAX} bytes when it is decompressed.`
+  const why = `The body is not gzip data, or has more than ${UNPACKED_SIZE_MAX} bytes when it is decompressed.`
   return gunzip(request.body, UNPACKED_SIZE_MAX).then(
     (body) => E.right({ ...request, body }),
     () => refuse('SerializationException', why),

@@ -49,7 +49,7 @@ export const missingFolderText = ({ code }: Problem, folder: string, environment
     return `${visible(folder)} is a file, and this command needs a data folder. A saved state can be started with: hsmlab up --data NEW_FOLDER --from ${typed(folder)}`
   const inner = join(folder, '.hsmlab')
   if (!isDataFolder(folder) && isDataFolder(inner))
-    return `${visible(folder)} is no data folder. Did you mean --data ${typed(inner)}?`
+    return `${visible(folder)} is not a data folder. Did you mean --data ${typed(inner)}?`
   if (!isMissing(folder)) return undefined
   const near = nearFolder(folder)
   const hint = near === undefined ? 'Check the value of --data.' : `Did you mean --data ${typed(near)}?`

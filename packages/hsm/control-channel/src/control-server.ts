@@ -75,7 +75,7 @@ const refused = (requestId: number, refusal: ControlRefusal): SessionReply => ({
   body: utf8Bytes(canonicalJson(ControlRefusal.encode(refusal))),
 })
 
-const MALFORMED: ControlRefusal = { code: 'malformed', message: 'That is no control command.' }
+const MALFORMED: ControlRefusal = { code: 'malformed', message: 'That is not a control command.' }
 
 const answer = async (handlers: ControlHandlers, { requestId, operation, body }: SessionRequest) => {
   const name = NAMES.get(operation)

@@ -108,8 +108,8 @@ export const keyFault = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): str
   const algorithm = info && readDer(info.algorithm)
   if (info === undefined || algorithm === undefined) {
     return isPrivate
-      ? 'The value is no private key in the form of PKCS #8.'
-      : 'The value is no public key in the form of a SubjectPublicKeyInfo.'
+      ? 'The value is not a private key in the form of PKCS #8.'
+      : 'The value is not a public key in the form of a SubjectPublicKeyInfo.'
   }
   const [type, name] = ALGORITHMS.get(algorithm.content.toHex()) ?? [undefined, dotted(algorithm.content)]
   if (type !== keyType) return `The key is of type ${name}, and ${TYPE_NAMES[keyType] ?? 'another one'} is wanted.`
@@ -117,5 +117,5 @@ export const keyFault = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): str
   if (name !== 'elliptic curve') return `The ${name} key is damaged.`
   const curve = curveOfEcParams(algorithm.rest)
   if (curve === undefined) return curveFault(algorithm.rest)
-  return isPrivate ? `The private key is no number in the range of the curve ${curve}.` : pointFault(curve, info.key)
+  return isPrivate ? `The private key is not a number in the range of the curve ${curve}.` : pointFault(curve, info.key)
 }

@@ -89,7 +89,7 @@ export const fileReceiver = (root: string, { logFolders = [] }: Service): FileRe
     take: async ({ path, mode, bytes }) => {
       const target = resolve(root, path)
       if (!logFolders.some((folder) => `${target}${sep}`.startsWith(`${resolve(root, folder)}${sep}`))) {
-        throw new Error(`${path} is no file of this service`)
+        throw new Error(`${path} is not a file of this service`)
       }
       const content = bytes === undefined ? undefined : fromBase64(bytes)
       if (content === undefined) await mkdir(target, { recursive: true, mode: 0o700 })

@@ -39,7 +39,7 @@ export const consoleAccess = async (
 ): Promise<E.Either<string, ConsoleAccess>> => {
   const chosen = environment['HSMLAB_API_TOKEN']?.trim() || undefined
   if (chosen !== undefined && !isToken(chosen)) {
-    return E.left(`HSMLAB_API_TOKEN is no token. ${TOKEN_EXPECTED}. To make one: openssl rand -hex 16`)
+    return E.left(`HSMLAB_API_TOKEN is not a token. ${TOKEN_EXPECTED}. To make one: openssl rand -hex 16`)
   }
   const more = (environment['HSMLAB_CONSOLE_NAMES'] ?? '').split(/[\s,]+/).filter((name) => name !== '')
   const wrong = more.find((name) => !isHostName(name))

@@ -105,7 +105,7 @@ const serviceFor = async (
   if (E.isLeft(zone)) return E.left(`${zone.left.name} is not set`)
   return AvailabilityZoneCodec.is(zone.right)
     ? E.right(await zonalService(root, service, zone.right))
-    : E.left(`HSMLAB_ZONE: ${zone.right} is no Availability Zone, such as us-east-1a`)
+    : E.left(`HSMLAB_ZONE: ${zone.right} is not an Availability Zone, such as us-east-1a`)
 }
 
 const runService = async (

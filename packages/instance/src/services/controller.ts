@@ -138,8 +138,8 @@ type Environment = Readonly<Record<string, string | undefined>>
 
 const read = (environment: Environment): E.Either<string, ServiceOptions> => {
   const { HSMLAB_HSM_QUOTA: quota = '', HSMLAB_BACKUP_DAY: backupDay = '' } = environment
-  if (!/^\d{0,4}$/.test(quota)) return E.left('HSMLAB_HSM_QUOTA is no number of HSMs')
-  if (!/^\d{0,9}$/.test(backupDay)) return E.left('HSMLAB_BACKUP_DAY is no number of milliseconds')
+  if (!/^\d{0,4}$/.test(quota)) return E.left('HSMLAB_HSM_QUOTA is not a number of HSMs')
+  if (!/^\d{0,9}$/.test(backupDay)) return E.left('HSMLAB_BACKUP_DAY is not a number of milliseconds')
   const pace = environment['HSMLAB_TIME_SCALE'] === 'real' ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
   const allowed = withAllowances(pace, {
     hsmQuota: quota === '' ? undefined : Number(quota),

@@ -53,7 +53,7 @@ export interface FaultHits {
 const PENDING_MAX = 50
 
 const NO_CALL =
-  'If the client failed before it sent its call, fix that error. Otherwise, inject the fault earlier, and check that the client is no mock and reaches this instance.'
+  'If the client failed before it sent its call, fix that error. Otherwise, inject the fault earlier, and check that the client is not a mock and reaches this instance.'
 const OF_THE_KIT = 'The client of cluster.login() does not use PKCS#11. Call your own code, or another PKCS#11 program.'
 const HINTS: Readonly<Record<Trigger, string>> = {
   strike: 'Name one of these calls in the fault, and check its nth, rate and duration.',

@@ -57,7 +57,7 @@ static bool log_in_with(const char *pin, CK_SESSION_HANDLE session, char problem
     return say(problem, refused("C_Login", CKR_PIN_INCORRECT,
                                 "CLOUDHSM_PIN ends with a carriage return. Save the file that sets it with the line ends of Unix"));
   }
-  if (code == CKR_PIN_INCORRECT) return fail(problem, "The user or password in CLOUDHSM_PIN is wrong, or the user is no crypto user");
+  if (code == CKR_PIN_INCORRECT) return fail(problem, "The user or password in CLOUDHSM_PIN is wrong, or the user is not a crypto user");
   if (code != CKR_OK && code != CKR_USER_ALREADY_LOGGED_IN) return fail(problem, "The login failed");
   is_logged_in = true;
   return true;

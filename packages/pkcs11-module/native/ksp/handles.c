@@ -17,7 +17,7 @@ static ULONG_PTR last_serial;
 
 static SECURITY_STATUS unknown(handle_kind_t kind) {
   if (kind == BUFFER) return deny(NTE_FAIL, "The provider did not allocate this buffer, or it has been freed");
-  if (kind == ENUMERATION) return deny(NTE_INVALID_PARAMETER, "*ppEnumState is no running enumeration. Set it to null to begin one");
+  if (kind == ENUMERATION) return deny(NTE_INVALID_PARAMETER, "*ppEnumState is not a running enumeration. Set it to null to begin one");
   return deny(NTE_INVALID_HANDLE, "The %s handle was never opened, or has been freed", kind == KEY ? "key" : "provider");
 }
 

@@ -58,7 +58,7 @@ const keyIn = (
 
 /** One message for every error. Different messages would reveal the unwrapped bytes to an attacker (RFC 8017 §7.2). */
 const invalidWrappedKey = ({ fixed }: NewKey): LookupResult => {
-  const cause = `The unwrapped bytes are no ${fixed.CKA_KEY_TYPE} key that an HSM takes.`
+  const cause = `The unwrapped bytes are not a valid ${fixed.CKA_KEY_TYPE} key that an HSM takes.`
   const others = 'was wrapped by another key or mechanism, was altered, or has another type'
   return fixed.CKA_CLASS === 'CKO_PRIVATE_KEY'
     ? refuse(

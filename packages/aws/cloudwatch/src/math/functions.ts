@@ -77,7 +77,7 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
 
 /** Where only one of two series has a value, the other one counts as 0. */
 export const operate = (scope: Scope, name: string, left: Value, right: Value): Value => {
-  const apply = OPERATORS[name] ?? fault(`${name} is no operator`)
+  const apply = OPERATORS[name] ?? fault(`${name} is not an operator`)
   const pair = (like: TimeSeries, a: number | TimeSeries, b: number | TimeSeries): TimeSeries =>
     made(scope, like, momentsOf(a, b), (at) => apply(valueOf(a, at) ?? 0, valueOf(b, at) ?? 0))
   if (isList(left)) return left.map((each) => pair(each, each, singleIn(right)))

@@ -24,7 +24,7 @@ const freeAddress = (call: Ec2Call): string => {
 
 export const allocateAddress: OperationHandler<'AllocateAddress'> = async (call, input) => {
   if (input.Domain === 'standard') {
-    return refuse('InvalidParameterValue', 'Addresses are for VPCs: EC2-Classic is no more.')
+    return refuse('InvalidParameterValue', 'Addresses are for VPCs: EC2-Classic no longer exists.')
   }
   const [allocationId, publicIp] = [drawEc2Id(call.random, 'eipalloc'), freeAddress(call)]
   const request: NetworkRequest = {

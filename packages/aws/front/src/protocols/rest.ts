@@ -73,7 +73,7 @@ const restProtocol = (format: Format): Protocol => ({
   find: (model, request) => {
     const found = findByPath(model, request)
     if (found !== undefined) return E.right(found)
-    const message = `${request.method} ${request.path.slice(0, 100)} is no operation of ${model.title}.`
+    const message = `${request.method} ${request.path.slice(0, 100)} is not an operation of ${model.title}.`
     return refuse('UnknownOperationException', message, 404)
   },
   read: (model, found, request, hidden) => {

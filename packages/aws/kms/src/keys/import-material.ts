@@ -140,7 +140,7 @@ const importMaterial = async (
   if (E.isLeft(bytes)) return bytes
   const material = materialIn(kms, key, bytes.right)
   if (material === undefined) {
-    return refuse('IncorrectKeyMaterialException', `The key material is no key of the spec ${key.spec}.`)
+    return refuse('IncorrectKeyMaterialException', `The key material is not a key of the spec ${key.spec}.`)
   }
   const sealed = {
     ...kms.materials.seal(key, material),

@@ -125,7 +125,7 @@ const deriveSharedSecret = (kms: Kms): Row<'DeriveSharedSecret'> =>
       } as const
       const mechanism = { type: CKM.CKM_ECDH1_DERIVE, parameter }
       const secret = await kms.env.engine.derive(material.right.secretKey(), mechanism, facts.orderBytes)
-      if (E.isLeft(secret)) return invalid('PublicKey is no point of the curve.')
+      if (E.isLeft(secret)) return invalid('PublicKey is not a point of the curve.')
       return E.right({
         KeyId: key.arn,
         SharedSecret: secret.right,

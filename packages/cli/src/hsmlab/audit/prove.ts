@@ -108,7 +108,7 @@ const asked = async (
       return E.isLeft(found) ? found : proveRecord(instance, found.right, progress)
     }
     return invalid(
-      `${JSON.stringify(reference)} is no reference. hsmlab audit key prints them: cloudtrail/7, key-uses/7, kms/7, hsm-abcdefghijk/7.`,
+      `${JSON.stringify(reference)} is not a reference. hsmlab audit key prints them: cloudtrail/7, key-uses/7, kms/7, hsm-abcdefghijk/7.`,
     )
   }
   if (since !== undefined) return proveGrowth(instance, since, until)

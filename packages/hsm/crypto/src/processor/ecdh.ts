@@ -41,7 +41,7 @@ export const deriveEcdh = (
   if (point === undefined || !isPointOn(curve, point)) {
     return refuse(
       'CKR_PUBLIC_KEY_INVALID',
-      `The other side's public key is no uncompressed point on the curve ${curve}.`,
+      `The other side's public key is not an uncompressed point on the curve ${curve}.`,
     )
   }
   return andThen(key.agree(point), (agreed): CryptoResult => {

@@ -45,7 +45,7 @@ export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeC
   const keep = (made: NewKey, bytes: Uint8Array, owner: Username, tag: number): SoftResult<KeyView> => {
     const { CKA_CLASS, CKA_KEY_TYPE } = made.fixed
     const material = materialOf({ keyClass: CKA_CLASS, keyType: CKA_KEY_TYPE }, bytes)
-    if (material === undefined) return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'The value is no key of this kind.')
+    if (material === undefined) return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'The value is not a key of this kind.')
     return addKey(state, { made, material, handle: takeHandle(state), owner, tag })
   }
 

@@ -26,7 +26,7 @@ public final class Places {
     try {
       return value == null || value.isEmpty() ? null : UserFiles.path(value);
     } catch (InvalidPathException cause) {
-      throw new IOException(name + " is no path: " + cause.getMessage(), cause);
+      throw new IOException(name + " is not a path: " + cause.getMessage(), cause);
     }
   }
 

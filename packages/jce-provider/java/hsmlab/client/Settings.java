@@ -119,7 +119,7 @@ public final class Settings {
     } catch (IOException cause) {
       throw new IOException(UNUSABLE + file + ":" + cause.getMessage(), cause);
     } catch (InvalidPathException cause) {
-      throw new IOException(UNUSABLE + file + ": log_file is no path: " + cause.getMessage(), cause);
+      throw new IOException(UNUSABLE + file + ": log_file is not a path: " + cause.getMessage(), cause);
     }
   }
 
@@ -174,7 +174,7 @@ public final class Settings {
     try {
       return cluster.get(setting) instanceof String path ? home.resolve(UserFiles.path(path)) : null;
     } catch (InvalidPathException cause) {
-      throw new IOException(UNUSABLE + name() + ": " + setting + " is no path: " + cause.getMessage(), cause);
+      throw new IOException(UNUSABLE + name() + ": " + setting + " is not a path: " + cause.getMessage(), cause);
     }
   }
 

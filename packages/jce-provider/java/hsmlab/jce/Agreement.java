@@ -41,7 +41,7 @@ final class Agreement extends KeyAgreementSpi {
   protected void engineInit(Key given, SecureRandom random) throws InvalidKeyException {
     if (!(given instanceof Keys.EcPrivate own) || own.hsm != hsm) {
       throw hsm.logged(
-          new InvalidKeyException("The key is no private EC key of these HSMs. Make it there, or import it with a KeyFactory."));
+          new InvalidKeyException("The key is not a private EC key of these HSMs. Make it there, or import it with a KeyFactory."));
     }
     key = own;
     other = null;

@@ -72,7 +72,7 @@ record Blocks(CipherScheme scheme, boolean isSealing, Call call, byte[] iv, byte
     int size = scheme.blockSize();
     byte[] all = scheme.pads() && isSealing ? Padding.add(with(more), size) : with(more);
     if (all.length % size != 0 && scheme.mode() != CipherScheme.Mode.CTR) {
-      throw new IllegalBlockSizeException("The length of the data is no multiple of " + size + " bytes. Pad it, or use PKCS5Padding.");
+      throw new IllegalBlockSizeException("The length of the data is not a multiple of " + size + " bytes. Pad it, or use PKCS5Padding.");
     }
     byte[] output = send(all, all.length).output();
     return scheme.pads() && !isSealing ? Padding.remove(output, size) : output;

@@ -53,7 +53,7 @@ const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>)
   if (unknown === undefined) return undefined
   const near = closest(unknown, [...new Set(known)])
   const fix = near === undefined ? 'To see the users: cloudhsm-cli user list' : `Did you mean ${near}?`
-  return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${fix}` }
+  return { code: 'UserUnknown', message: `The key manager ${unknown} is not a crypto user of any cluster. ${fix}` }
 }
 
 /** Applies the rules, adds the findings from before resets, and says how far they cover the discarded history. */

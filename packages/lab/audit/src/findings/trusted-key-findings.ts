@@ -111,7 +111,7 @@ export const openingOf = (context: RuleContext, key: HsmKeyFacts): Opening | und
   if (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)
     return because('is extractable itself', owner, 'CKA_EXTRACTABLE')
   if (mutable.CKA_MODIFIABLE && creatorWeakness(context, opener) !== undefined)
-    return because(`can be changed to decrypt by ${owner}, who is no key manager`, owner, 'CKA_MODIFIABLE')
+    return because(`can be changed to decrypt by ${owner}, who is not a key manager`, owner, 'CKA_MODIFIABLE')
   if (!mutable.CKA_UNWRAP || guardsUnwrapped(mutable)) return undefined
   const cause = 'may unwrap it as an extractable key, because no unwrap template forbids that'
   return { ...because(cause, usersOf(opener), 'CKA_UNWRAP'), unwraps: opener }

@@ -79,7 +79,7 @@ export type CheckpointFile = Readonly<{ path: string; text: string }>
 
 const checkpointIn = ({ path, text }: CheckpointFile): E.Either<Problem, GivenCheckpoint> => {
   const parsed = parseCheckpoint(text)
-  if (E.isLeft(parsed)) return problem('CheckpointUnreadable', `${path} is no checkpoint: ${parsed.left}`)
+  if (E.isLeft(parsed)) return problem('CheckpointUnreadable', `${path} is not a checkpoint: ${parsed.left}`)
   return E.right({ path, text, ...parsed.right })
 }
 

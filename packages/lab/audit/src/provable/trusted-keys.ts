@@ -27,7 +27,7 @@ const readKeys = async (path: string): AsyncResult<ReadonlyMap<string, NoteKey>>
   if (E.isLeft(text)) return problem(text.left)
   const keys = keysIn(text.right)
   return keys === undefined
-    ? problem(`${path} has a line that is no key of a log, such as hsmlab/hsm-…+01234567+…`)
+    ? problem(`${path} has a line that is not a key of a log, such as hsmlab/hsm-…+01234567+…`)
     : E.right(keys)
 }
 

@@ -52,7 +52,7 @@ static const char *open_stream(const char *path, stream_t *stream, char text[EXP
   ON_HEAP(WCHAR, name, PATH_ROOM, "there is no memory");
   /* Reject other paths, which would name a regular file or a pipe on another host. */
   bool is_pipe = _strnicmp(path, "\\\\.\\pipe\\", 9) == 0 || _strnicmp(path, "\\\\?\\pipe\\", 9) == 0;
-  if (!is_pipe || !to_wide(path, name, PATH_ROOM)) return "this is no named pipe. hsmlab env prints the name of hsmlab's";
+  if (!is_pipe || !to_wide(path, name, PATH_ROOM)) return "this is not a named pipe. hsmlab env prints the name of hsmlab's";
   HANDLE pipe = open_pipe(name);
   if (pipe == INVALID_HANDLE_VALUE) return explain_problem((problem_t)GetLastError(), text);
   stream->pipe = pipe;

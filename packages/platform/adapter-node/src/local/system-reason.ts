@@ -8,7 +8,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EPERM: 'you have no permission',
   EEXIST: 'something else is there',
   EISDIR: 'it is a folder',
-  ENOTDIR: 'a part of the path is no folder',
+  ENOTDIR: 'a part of the path is not a folder',
   ENAMETOOLONG: 'the path is too long',
   EINVAL: 'the system takes no such name or value',
   ELOOP: 'its symbolic links form a loop',

@@ -6,6 +6,6 @@ export const tryFile = async <A>(what: string, run: () => Promise<A>): Promise<E
   try {
     return E.right(await run())
   } catch (error) {
-    return E.left(`${what}: ${isSystemError(error) ? systemReason(error) : 'it is no regular file'}`)
+    return E.left(`${what}: ${isSystemError(error) ? systemReason(error) : 'it is not a regular file'}`)
   }
 }

@@ -61,5 +61,5 @@ export const remoteAccess = (
   }
   return isToken(token)
     ? E.right({ url: new URL(url.origin), token })
-    : problem('TokenInvalid', `HSMLAB_API_TOKEN is no token. ${TOKEN_EXPECTED}`)
+    : problem('TokenInvalid', `HSMLAB_API_TOKEN is not a token. ${TOKEN_EXPECTED}`)
 }

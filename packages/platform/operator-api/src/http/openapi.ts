@@ -104,7 +104,7 @@ export const openApiDescription = (): JsonSchema => {
       version: '1',
       description:
         'Faults, clock and status of a running hsmlab. `hsmlab env` prints HSMLAB_API_URL and HSMLAB_API_TOKEN. ' +
-        'Names that end in Micros are microseconds; moments count from 1970. Later releases may add members to answers.',
+        'Names that end in Micros are microseconds; times count from 1970. Later releases may add members to responses.',
     },
     servers: [{ url: '/' }],
     security: [{ token: [] }],

@@ -16,11 +16,11 @@ export const KEY_HISTORY_PARAMS = {
     'a label, id, handle, alias or ARN of a key',
     (value): value is string => typeof value === 'string' && value !== '' && value.length <= NAME_LENGTH_MAX,
   ),
-  fromMicros: moment('the first moment'),
-  toMicros: moment('the first moment that is left out'),
+  fromMicros: moment('the start of the period'),
+  toMicros: moment('the end of the period, which is left out'),
 } as const
 
-export const FINDINGS_PARAMS = { atMicros: moment('the moment') } as const
+export const FINDINGS_PARAMS = { atMicros: moment('the time of the findings') } as const
 
 /** Queries that read all logs. Their responses have a bounded size: `omitted` counts the entries that did not fit. */
 export const HISTORY_METHODS = {
