@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { makeHome } from '../support/instance.ts'
-import { followText, type PageOptions } from '../support/page.ts'
+import { makeHome, startInstance } from '../support/instance.ts'
+import { followSection, followText, type PageOptions } from '../support/page.ts'
 import { read } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
 
@@ -25,5 +25,14 @@ test('the Python program signs through PyKCS11', async (t) => {
     tools: ['pytest with PyKCS11'],
     preparation: `PATH='${dirname(findTool('pytest with PyKCS11') ?? '/')}':$PATH`,
     upTo: 'Code that ships: pkcs11js',
+  })
+})
+
+test('the proofs of the audit pass for a log that has grown, and fail for a changed checkpoint', async (t) => {
+  const loop = /^\$ \(for old[^]*?done\)/m.exec(read('docs/audit/verify.md'))?.[0] ?? ''
+  await followSection(t, await startInstance(t), 'docs/audit/verify.md', 'Proofs', {
+    checks: `$ hsmlab backup create\n${loop}
+$ sed -i '3y/ABCDEFGHIJKLMNOPQRSTUVWXYZ/BCDEFGHIJKLMNOPQRSTUVWXYZA/' monday/controller/checkpoint
+${loop.replace('$ ', '$ ! ')}`,
   })
 })
