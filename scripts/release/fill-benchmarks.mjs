@@ -10,7 +10,7 @@ const PAGE = new URL('../../docs/reference/benchmarks.md', import.meta.url).path
 const TABLE = /^(\|.*\n)(\|.*\n)((?:\|.*\n)*)/gm
 
 /** The page shows only these columns of the wide tables, which are named by their first heading. */
-const COLUMNS = { 'CALLS PER SECOND': [0, 1, 8, 11, 5, 13], KEYS: [0, 1, 2, 4, 7, 8] }
+const COLUMNS = { 'CALLS PER SECOND': [0, 1, 8, 11, 15, 5, 13], KEYS: [0, 1, 2, 4, 7, 8] }
 /** A figure, and not the digits of a name such as p50. */
 const FIGURE = /(?<![\w.,-])\d+(?:,\d{3})*(?:\.\d+)?/g
 

@@ -223,7 +223,10 @@ test.serial('a conflicting file or a full disk is reported, and leaves no partia
     t.is(result.status, 1, result.text)
     return json<Readonly<{ error: Readonly<{ message: string }> }>>(result).error.message
   }
-  t.regex(await refusal(join(folder, 'file')), /a part of the path is not a folder.*Choose another folder with --prefix/)
+  t.regex(
+    await refusal(join(folder, 'file')),
+    /a part of the path is not a folder.*Choose another folder with --prefix/,
+  )
 
   // The folder needs more than 1 MiB.
   const disk = await smallDisk(t, join(folder, 'disk'), 1)
