@@ -1,4 +1,3 @@
-import { dirname } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { makeHome, startInstance } from '../support/instance.ts'
 import { followSection, followText, type PageOptions } from '../support/page.ts'
@@ -23,7 +22,7 @@ test('a rule of AWS refuses a key that is not private, and the corrected command
 test('the Python program signs through PyKCS11', async (t) => {
   await follow(t, 'docs/connect/pkcs11.md', {
     tools: ['pytest with PyKCS11'],
-    preparation: `PATH='${dirname(findTool('pytest with PyKCS11') ?? '/')}':$PATH`,
+    preparation: `mkdir bin && ln -s '${findTool('pytest with PyKCS11')}' bin/python3 && PATH=$PWD/bin:$PATH`,
     upTo: 'Code that ships: pkcs11js',
   })
 })

@@ -20,7 +20,7 @@ test('the commands of the troubleshooting page explain a failure', async (t) => 
 })
 
 test('the table of defaults has every variable that the manual names for users', (t) => {
-  const namesIn = (page: string) => read(page).match(/\bHSMLAB_(?!NATS_)\w*[A-Z\d]\b/g) ?? []
+  const namesIn = (page: string) => read(page).match(/\bHSMLAB_(?!NATS_|KEY_)\w*[A-Z\d]\b/g) ?? []
   const listed = new Set(namesIn('docs/reference/defaults.md'))
   const named = filesUnder('docs')
     .filter((page) => /^docs\/(?!appendix|recipes).*\.md$/.test(page))

@@ -177,7 +177,7 @@ test('Linux-only features report that they need Linux and suggest an alternative
   const home = aws && (await homeOnWindows(t))
   if (aws === undefined || home === undefined) return
   const way =
-    /needs Linux, and this is Windows\. Run hsmlab in WSL 2, or in Docker: docs\/guides\/systems\.md#what-needs-linux/
+    /needs Linux, and this is Windows\. Run hsmlab in WSL 2, or in Docker: docs\/operate\/systems\.md#what-needs-linux/
   t.regex((await home.hsmlab('bench')).text, way)
   t.regex((await home.hsmlab('up', '--share', 'shared')).text, /no socket files to share.*--listen/)
   const { endpoint }: Ready = await home.up()

@@ -30,7 +30,7 @@ for (const [what, { keyClass, keyType }, bytes, advertised] of [
   ['a point beside the curve', PUBLIC_EC, moved, /is not on the curve secp256r1/],
   ['another type', PUBLIC_EC, spki(small.publicKey), /of type RSA, and a key on an elliptic curve is wanted/],
   ['a key for agreement', PUBLIC_EC, spki(x25519.publicKey), /of type X25519/],
-  ['no key at all', PUBLIC_EC, new Uint8Array(40), /no public key in the form of a SubjectPublicKeyInfo/],
+  ['no key at all', PUBLIC_EC, new Uint8Array(40), /not a public key in the form of a SubjectPublicKeyInfo/],
   [
     'a long AES key',
     form('CKO_SECRET_KEY', 'CKK_AES'),

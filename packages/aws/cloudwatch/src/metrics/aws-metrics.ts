@@ -39,7 +39,7 @@ export const AWS_METRICS: ReadonlyMap<string, ReadonlyMap<string, AwsMetric>> = 
       ['HsmKeysTokenOccupied', { ...OF_HSMS, meaning: 'The number of token keys' }],
       [
         'HsmSessionCount',
-        { ...OF_HSMS, meaning: `The number of client sessions, plus ${MONITORING_SESSIONS} in strict mode` },
+        { ...OF_HSMS, meaning: `The number of client sessions. Strict mode adds ${MONITORING_SESSIONS}` },
       ],
       ['HsmUsersAvailable', { ...OF_HSMS, meaning: 'The number of users that can still be created' }],
       ['HsmUsersMax', OF_HSM1],
