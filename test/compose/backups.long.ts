@@ -41,6 +41,12 @@ test("the guide's archive reads like the running composition, and restores lost 
       t.is(await run(readings('hsmlab', `--data ${source}`)), live, source)
     await run('rm -r unpacked && docker compose up --wait')
     t.is(await run('stat -c %a backup.tar'), '600\n')
+    if (data === '') {
+      await run('mv backup.tar whole.tar && cp whole.tar backup.tar && tar --delete -f backup.tar services/controller')
+      await t.throwsAsync(run(commandsUnder(PAGE, 'Restore under Compose')), { message: /^0$/m })
+      await run('mv whole.tar backup.tar && docker compose up --wait')
+      t.regex(await run(SIGN), /"signature"/, 'an archive without a service has deleted nothing')
+    }
     await run(loss)
     t.regex(await run(commandsUnder(PAGE, 'Restore under Compose')), /complete and unaltered/)
     t.regex(await run(SIGN), /"signature"/)
