@@ -137,4 +137,4 @@ jobs:
       # This fails too if the tag is not the version in package.json.
       - run: sha256sum --check "hsmlab-${GITHUB_REF_NAME#v}.tgz.sha256"
       - run: sha256sum hsmlab-image.tar.gz > hsmlab-image.tar.gz.sha256
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes 'CHANGELOG.md says what has changed, and docs/start/README.md how to install it.' hsmlab-*
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes 'CHANGELOG.md says what has changed, and docs/start/installation.md how to install it.' hsmlab-*

@@ -1,4 +1,4 @@
-// Keeps an inventory of HSM keys in SQLite. Usage: node inventory.mts [--follow] [FILE]. See docs/audit/replay.md.
+// Keeps an inventory of HSM keys in SQLite. Usage: node inventory.mts [--follow] [FILE]. See docs/audit/follow.md.
 import { DatabaseSync } from 'node:sqlite'
 import { parseArgs } from 'node:util'
 import { events, EventsError, type HsmlabEvent } from 'hsmlab/events'

@@ -154,7 +154,7 @@ export const mistakesIn = (
     return mistakes.length === 0 ? [] : `${damaged.join(' and ')}: ${mistakes.join(', ')}: ${summaryOf(reading)}`
   })
 
-/** This leaves a valid log of an earlier moment, which in general only an outside checkpoint reveals (docs/audit/README.md). */
+/** This leaves a valid log of an earlier moment, which in general only an outside checkpoint reveals (docs/audit/verify.md). */
 const UNWITNESSED = 'roll back the database and both heads'
 
 /** The verifiers that pass without stating that limit. */

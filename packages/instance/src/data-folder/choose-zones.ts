@@ -43,7 +43,7 @@ export const chooseZones = async (
     const message = `${origin.name} has the home Region ${home}, and its clusters and keys cannot move. Start it with ${setting}. For ${wanted}, ${origin.fix}`
     return E.left({ code: 'OtherRegion', message })
   }
-  // With `--region`, a new folder also gets HSM nodes in us-east-1 (docs/reference/README.md).
+  // With `--region`, a new folder also gets HSM nodes in us-east-1.
   const defaultZones = regions.length > 0 && stored.length === 0 ? homeZonesOf(DEFAULT_HOME_REGION) : []
   const further = isOverNats
     ? [...listedZonesOf(home), ...regions.flatMap(zonesOf), ...defaultZones]

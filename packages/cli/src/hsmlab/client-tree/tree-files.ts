@@ -92,7 +92,7 @@ const settingsOf = (prefix: string, tools: ReadonlyArray<ClientTool>): ReadonlyA
 }
 
 const NO_MODULE =
-  'there is no PKCS#11 module that loads on this machine. Install a release of hsmlab, or a C compiler and hsmlab again: docs/start/README.md'
+  'there is no PKCS#11 module that loads on this machine. Install a release of hsmlab, or a C compiler and hsmlab again: docs/start/installation.md'
 
 /**
  * The engine and the provider `cloudhsm`. OpenSSL finds them through links in its own folders, or by the name cloudhsm.so in

@@ -147,7 +147,7 @@ export const windows: System = {
   libraries: {
     module: 'hsmlab_pkcs11.dll',
     ending: '.dll',
-    cure: 'Install the tarball of a release, and run it with Node for x64: docs/start/README.md',
+    cure: 'Install the tarball of a release, and run it with Node for x64: docs/start/installation.md#install-a-release',
   },
   awsClient: {
     prefix: join(process.env['ProgramFiles'] || 'C:\\Program Files', 'Amazon', 'CloudHSM'),
