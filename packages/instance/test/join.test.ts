@@ -63,7 +63,9 @@ test('a joining host accepts no file outside the folders of its service', async 
   const { take } = fileReceiver(join(folder, 'data'), controller)
   await take({ path: 'controller', mode: 0o700 })
   for (const path of ['controller/../../file', join(folder, 'file'), 'controllers', 'keys']) {
-    await t.throwsAsync(take({ path, mode: 0o600, bytes: toBase64(Uint8Array.of(1)) }), { message: /not a file of this/ })
+    await t.throwsAsync(take({ path, mode: 0o600, bytes: toBase64(Uint8Array.of(1)) }), {
+      message: /not a file of this/,
+    })
   }
   t.false(existsSync(join(folder, 'file')))
 })
